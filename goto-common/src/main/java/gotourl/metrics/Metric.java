@@ -99,6 +99,8 @@ public enum Metric {
       Kind.GAUGE,
       "index",
       "Off-heap memory used by each index: keys, numbers, search, external-ids."),
+  SEARCH_TEXT_BYTES(
+      "goto_search_text_bytes", Kind.GAUGE, "Disk space used by the cache for searches."),
   DAMAGED_FRAMES(
       "goto_damaged_frames",
       Kind.GAUGE,

@@ -12,17 +12,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * A word or phrase of a {@link TextFilter}. A link matches in any of these cases:
  *
  * <ul>
- *   <li>Its code, title, note, external ID or one of its tags contains the term, ignoring case,
- *       accents and Unicode composition.
- *   <li>Its target or template contains the term, ignoring case, either literally or serialized as
- *       a URL (with {@code %20} for a space, {@code xn--} for an international host, and no default
- *       port). A term without a scheme is also matched against the decoded target.
+ *   <li>One of its {@linkplain SearchText#of texts} contains the term, either as it is or
+ *       serialized as a URL (with {@code %20} for a space, {@code xn--} for an international host,
+ *       and no default port).
+ *   <li>One of its tags contains the term.
  *   <li>The term is its short URL, or its code with surrounding slashes or a preview {@code +}.
  * </ul>
  */
@@ -31,15 +29,11 @@ public final class SearchTerm {
   /** Unicode selectors for text or emoji style. They are stripped from the end of a term. */
   private static final String VARIATION_SELECTORS = "\uFE0E\uFE0F";
 
-  /** An accent without a letter. Such a term is matched only as it is. */
-  private static final Pattern LONE_ACCENT =
-      Pattern.compile("(?<![\\p{L}\\u0300-\\u036F])[\\u0300-\\u036F]");
-
   private final String given;
   private final String text;
   private final String unaccented;
   private final List<String> urlForms;
-  private final String decodedUrl;
+  private final List<String> forms;
   private final List<ExactCode> exactCodes;
   private final Optional<LinkKey> shortUrl;
 
@@ -47,14 +41,14 @@ public final class SearchTerm {
       String given,
       String text,
       List<String> urlForms,
-      String decodedUrl,
+      List<String> forms,
       List<ExactCode> exactCodes,
       Optional<LinkKey> shortUrl) {
     this.given = given;
     this.text = text;
-    this.unaccented = LONE_ACCENT.matcher(text).find() ? text : Accents.fold(text);
+    this.unaccented = unaccented(text);
     this.urlForms = urlForms;
-    this.decodedUrl = decodedUrl;
+    this.forms = forms;
     this.exactCodes = exactCodes;
     this.shortUrl = shortUrl;
   }
@@ -103,20 +97,27 @@ public final class SearchTerm {
       urlForms.add(asciiLower(template.text()));
     }
     boolean hasScheme = url.filter(each -> each.matches("https?://.*")).isPresent();
-    String decoded =
-        alwaysDecodes || (!hasScheme && text.codePoints().anyMatch(ReadableUrl::isEncoded))
-            ? TextNormalizer.searchable(ReadableUrl.decode(text))
-            : "";
+    List<String> forms = new ArrayList<>(urlForms);
+    forms.addFirst(unaccented(text));
+    if (alwaysDecodes || (!hasScheme && text.codePoints().anyMatch(ReadableUrl::isEncoded))) {
+      forms.add(unaccented(ReadableUrl.decode(text)));
+    }
     SearchTerm term =
         new SearchTerm(
             given,
             TextNormalizer.searchable(text),
             List.copyOf(urlForms),
-            decoded,
+            forms.stream().filter(form -> !form.isEmpty()).distinct().toList(),
             List.of(),
             Optional.empty());
     String code = term.code();
     return code.isEmpty() || code.equals(text) ? term : term.or(code, Optional.empty());
+  }
+
+  /** Folds a term. One that has only accents keeps them, or it would match every link. */
+  private static String unaccented(String text) {
+    String folded = SearchText.fold(text);
+    return folded.isEmpty() ? text : folded;
   }
 
   /** Removes the invisible characters around a term. */
@@ -143,7 +144,7 @@ public final class SearchTerm {
         all.add(other);
       }
     }
-    return new SearchTerm(given, text, urlForms, decodedUrl, List.copyOf(all), url);
+    return new SearchTerm(given, text, urlForms, forms, List.copyOf(all), url);
   }
 
   private static String withoutSelectors(String text) {
@@ -181,27 +182,14 @@ public final class SearchTerm {
     return given;
   }
 
-  /** Returns the normalized text to find in codes, titles, notes and tags. */
+  /** Returns the case-folded term, with its accents. */
   public String text() {
     return text;
   }
 
-  /** Returns the {@link #text} to find in fields after {@link Accents#fold}. */
-  public String unaccented() {
-    return unaccented;
-  }
-
-  /** Returns up to three ASCII forms of the term to look for in targets, ignoring case. */
-  public List<String> urlForms() {
-    return urlForms;
-  }
-
-  /**
-   * Returns the normalized text to find in {@linkplain ReadableUrl#decode decoded} targets, or an
-   * empty string if decoding cannot add matches.
-   */
-  public String decodedUrl() {
-    return decodedUrl;
+  /** Returns the spellings of the term, any of which matches if a folded text contains it. */
+  public List<String> forms() {
+    return forms;
   }
 
   /**
@@ -222,40 +210,23 @@ public final class SearchTerm {
     return shortUrl;
   }
 
-  public boolean isMetBy(Link link) {
-    return isIn(link.key())
-        || isInText(link.metadata().title())
-        || isInTarget(link.target())
-        || link.settings().template().filter(each -> isInTarget(each.text())).isPresent()
-        || isInText(link.metadata().note())
-        || isInText(link.metadata().externalId())
+  /** Returns whether a link matches, given its {@linkplain SearchText#of texts}. */
+  boolean isMetBy(Link link, List<String> texts) {
+    return texts.stream().anyMatch(folded -> forms.stream().anyMatch(folded::contains))
+        || isCodeOf(link.key())
         || link.metadata().tags().names().stream().anyMatch(this::isIn);
   }
 
   boolean isIn(LinkKey key) {
-    return isInText(key.code()) || exactCodes.stream().anyMatch(code -> code.isOf(key));
+    return SearchText.fold(key.code()).contains(unaccented) || isCodeOf(key);
+  }
+
+  private boolean isCodeOf(LinkKey key) {
+    return exactCodes.stream().anyMatch(code -> code.isOf(key));
   }
 
   public boolean isIn(TagName tag) {
-    return tag.folded().contains(text) || Accents.fold(tag.folded()).contains(unaccented);
-  }
-
-  /** Returns whether a code, title, note or external ID contains the term. */
-  public boolean isInText(String field) {
-    // For an ASCII field, the first test covers the second.
-    return Accents.fold(field).contains(unaccented)
-        || (!Ascii.isAscii(field) && TextNormalizer.searchable(field).contains(text));
-  }
-
-  /** Returns whether a target or template contains the term. */
-  public boolean isInTarget(String target) {
-    String lower = asciiLower(target);
-    if (lower.contains(unaccented) || urlForms.stream().anyMatch(lower::contains)) {
-      return true;
-    }
-    String decoded = ReadableUrl.decode(target);
-    return (Accents.mayBeIn(decoded) && Accents.fold(decoded).contains(unaccented))
-        || (!decodedUrl.isEmpty() && TextNormalizer.searchable(decoded).contains(decodedUrl));
+    return Accents.fold(tag.folded()).contains(unaccented);
   }
 
   private static String asciiLower(String text) {
@@ -274,8 +245,7 @@ public final class SearchTerm {
   public boolean equals(Object other) {
     return other instanceof SearchTerm term
         && term.text.equals(text)
-        && term.urlForms.equals(urlForms)
-        && term.decodedUrl.equals(decodedUrl)
+        && term.forms.equals(forms)
         && term.exactCodes.equals(exactCodes);
   }
 

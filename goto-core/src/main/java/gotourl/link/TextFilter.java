@@ -1,6 +1,5 @@
 package gotourl.link;
 
-import gotourl.link.code.Accents;
 import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;
 import gotourl.text.Utf16;
@@ -43,7 +42,8 @@ public final class TextFilter implements LinkFilter.Condition {
   public record UrlStart(int domain, String code) {
 
     public boolean isOf(LinkKey key) {
-      return key.domain() == domain && Accents.fold(key.code()).startsWith(Accents.fold(code));
+      return key.domain() == domain
+          && SearchText.fold(key.code()).startsWith(SearchText.fold(code));
     }
   }
 
@@ -101,7 +101,7 @@ public final class TextFilter implements LinkFilter.Condition {
     List<String> words =
         WHITESPACE
             .splitAsStream(text)
-            .filter(word -> !SearchTerm.trim(word).isEmpty())
+            .filter(word -> !SearchText.fold(SearchTerm.trim(word)).isEmpty())
             .distinct()
             .toList();
     boolean isPhrase = words.isEmpty() || words.size() > MAX_WORDS || words.contains(text);
@@ -175,11 +175,13 @@ public final class TextFilter implements LinkFilter.Condition {
 
   @Override
   public boolean isMetBy(Link link) {
+    List<String> texts = SearchText.of(link);
     return resolved.containsKey(link.number())
         || urlStart.filter(start -> start.isOf(link.key())).isPresent()
         || alternatives.stream()
             .anyMatch(terms ->
-                terms.stream().allMatch(term -> term.isMetBy(link) || isInOtherCodes(term, link)));
+                terms.stream()
+                    .allMatch(term -> term.isMetBy(link, texts) || isInOtherCodes(term, link)));
   }
 
   private boolean isInOtherCodes(SearchTerm term, Link link) {

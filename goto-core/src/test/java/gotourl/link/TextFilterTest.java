@@ -169,7 +169,7 @@ class TextFilterTest {
       LinkMetadata metadata = new LinkMetadata("", random.nextBoolean() ? "" : stored);
       Link link = link("x", LinkContent.to(target).withMetadata(metadata));
       for (String text : List.of(typed, typed.replace('\u0130', 'i'), "a.example/" + typed)) {
-        if (SearchTerm.of(text).isMetBy(link)) {
+        if (SearchTerm.of(text).isMetBy(link, SearchText.of(link))) {
           matches++;
           assertThat(filter(text).isMetBy(link)).as("%s in %s", text, stored).isTrue();
         }

@@ -80,7 +80,7 @@ public final class SegmentFrames implements Closeable {
    * Returns where a segment's frames end. The active segment is written before it is mapped, and
    * bytes after the end of a sealed one come from a failed write.
    */
-  static long end(Disk.Reader file, boolean isSealed, long mappedEnd) throws IOException {
+  private static long end(Disk.Reader file, boolean isSealed, long mappedEnd) throws IOException {
     return isSealed ? mappedEnd : file.size();
   }
 

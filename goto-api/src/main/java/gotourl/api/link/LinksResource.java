@@ -26,6 +26,7 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.Shortened;
+import gotourl.link.TextFilter;
 import gotourl.link.ranking.RankCursor;
 import gotourl.link.ranking.Ranking;
 import gotourl.link.service.IdempotentCreation;
@@ -34,6 +35,7 @@ import gotourl.link.service.LinkService;
 import gotourl.link.service.UrlGuard;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -87,6 +89,11 @@ final class LinksResource {
     Optional<Total> total =
         listing.wantsTotal() ? count(call, listing.request()) : Optional.empty();
     PageExtras extras = new PageExtras(listing.fields(), listing.days(), total);
+    if (listing.request().filter().has(TextFilter.class)
+        && total.equals(Optional.of(new Total(0, true)))) {
+      // Looking for the page would search every link again.
+      return mapper.of(new Page(List.of(), Optional.empty()), extras, call.access());
+    }
     pages.acquireUninterruptibly();
     try {
       if (listing.ranked().isPresent()) {

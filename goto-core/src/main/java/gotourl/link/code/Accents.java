@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 public final class Accents {
 
   /** The end of the block "Greek Extended". No character from here on is replaced. */
-  public static final int END = 0x2000;
+  private static final int END = 0x2000;
 
   /** The letters that Unicode does not decompose, as people type them on an English keyboard. */
   private static final Map<Character, String> SPELLED_OUT =
@@ -43,9 +43,17 @@ public final class Accents {
     return (c >= 0xC0 && c < 0x500) || (c >= 0x1E00 && c < END);
   }
 
-  /** Returns whether a character for which {@link #mayBeIn} is true may start with a UTF-8 byte. */
-  public static boolean mayStartWith(int lead) {
-    return (lead >= 0xC3 && lead <= 0xD3) || lead == 0xE1;
+  /**
+   * Returns whether a text is so plain that normalizing it first would not affect {@link #fold}.
+   */
+  public static boolean isLatin(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c >= 0x180 || c == 'µ') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns false if {@link #fold} changes at most the case of ASCII letters. */

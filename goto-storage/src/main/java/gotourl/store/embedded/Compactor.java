@@ -234,6 +234,7 @@ final class Compactor {
       return;
     }
     if (isWorthwhile(now)) {
+      tables.links().searchTexts().eraseOutdated();
       // A dropped frame may have been superseded by one that is not synced yet. A start prefers
       // the compacted segment as soon as it exists, so a power failure would then lose both.
       if (journal.syncPolicy() != SyncPolicy.ALWAYS && !new SyncTask().run(saveLoop)) {

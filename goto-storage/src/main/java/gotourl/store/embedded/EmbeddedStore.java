@@ -486,6 +486,7 @@ public final class EmbeddedStore implements LinkStore {
     metrics.read(Metric.INDEX_BYTES, "keys", links::keyIndexBytes);
     metrics.read(Metric.INDEX_BYTES, "numbers", links::numberIndexBytes);
     metrics.read(Metric.INDEX_BYTES, "search", links.searchIndex()::bytes);
+    metrics.read(Metric.SEARCH_TEXT_BYTES, links.searchTexts()::bytes);
     metrics.read(Metric.INDEX_BYTES, "external-ids", tables.secondary().externalIds()::bytes);
     metrics.read(Metric.DAMAGED_FRAMES, "start", () -> damagesAtStart);
     metrics.read(Metric.DAMAGED_FRAMES, "readers", links.damage()::frames);

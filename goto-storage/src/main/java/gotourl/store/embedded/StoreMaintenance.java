@@ -53,6 +53,7 @@ public final class StoreMaintenance {
                 compaction,
                 checkpointing,
                 links.searchIndex()::shrink,
+                links.searchTexts()::shrink,
                 this::fillCaches,
                 timeline));
   }
@@ -76,6 +77,7 @@ public final class StoreMaintenance {
   /** Builds indexes only when they are read, which most commands never do. */
   public void stopFillingCaches() {
     fillsCaches = false;
+    links.searchTexts().keepIn(null);
   }
 
   private void fillCaches() {
@@ -171,5 +173,6 @@ public final class StoreMaintenance {
     indexing.close();
     maintenance.close();
     compactor.finish();
+    links.searchTexts().keepIn(null);
   }
 }

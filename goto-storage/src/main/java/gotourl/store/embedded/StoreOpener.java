@@ -75,6 +75,7 @@ public final class StoreOpener {
                 new SecureRandom(),
                 List.of(disk, lock));
         EmbeddedStore store = open(parts);
+        store.tables().links().searchTexts().keepIn(isForReading ? null : directory);
         if (Files.isDirectory(directory.resolve(CLICKS))) {
           store.maintenance().expectClicks();
         }

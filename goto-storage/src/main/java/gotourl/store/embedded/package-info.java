@@ -42,11 +42,10 @@
  * BlockScan}. {@code LinkFilter} alone defines what matches, and {@code LinkIndex} has the columns
  * that decide most of its conditions. Columns take less memory than a set of numbers for each tag
  * and owner, and also give a link's tags and visits to a ranking. The checkpoint keeps them, and a
- * large store builds the missing ones in the background. A text is searched for in raw frames,
- * because a trigram index would take more memory than everything else combined. The byte patterns
- * that rule links out are derived from the normalization of {@code TextFilter}. {@code
- * AccentSearch} compares only around the accented letters of a frame. Edited links are scattered,
- * so their frames are copied next to each other first.
+ * large store builds the missing ones in the background. Words are looked for in {@code
+ * SearchTexts}, a file with the folded texts of all links, because a trigram index would take more
+ * memory than everything else combined. Before compaction drops any frames, it erases the outdated
+ * texts.
  *
  * <p><b>Reuse.</b> The save loop decides whether an identical link exists, so that only one of many
  * identical requests creates a link. An idempotency key is stored in the link's own frame, so the

@@ -48,7 +48,7 @@ public final class TextScan {
   private static Map<String, TextFinder> ways(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     Map<String, TextFinder> ways = new LinkedHashMap<>();
-    ways.put("TextSearch", new TextSearch(text)::find);
+    ways.put("TextSearch", TextSearch.of(text)::find);
     ways.put("first and last", new PairFinder(bytes, 0, bytes.length - 1));
     ways.put("first", new PairFinder(bytes, 0, 0));
     ways.put("Horspool", new HorspoolFinder(bytes));

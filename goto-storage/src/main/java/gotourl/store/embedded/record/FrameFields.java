@@ -2,16 +2,14 @@ package gotourl.store.embedded.record;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
-import gotourl.link.code.Accents;
 import gotourl.owner.Owner;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * Reads the texts and metadata of a {@link LinkFrame}. Unlike {@link LinkFrameCodec}, it does not
+ * Reads the title and metadata of a {@link LinkFrame}. Unlike {@link LinkFrameCodec}, it does not
  * allocate, because indexing and searches read millions of frames. Not thread-safe.
  */
 public final class FrameFields {
@@ -19,17 +17,8 @@ public final class FrameFields {
   /** A copy of the code with its length prefix, the fields with theirs, and the target. */
   private ByteBuffer in = ByteBuffer.allocate(0);
 
-  private int codeEnd;
   private int titleAt;
   private int titleEnd;
-  private int noteAt;
-  private int noteEnd;
-  private int externalIdAt;
-  private int externalIdEnd;
-  private int templateAt;
-  private int templateEnd;
-  private int otherCodesAt;
-  private int otherCodesEnd;
   private int tagsAt;
   private int tagsEnd;
   private int ownerAt;
@@ -47,9 +36,8 @@ public final class FrameFields {
     }
     frame.copyRest(in.clear());
     in.flip();
-    codeEnd = 1 + Byte.toUnsignedInt(in.get());
-    titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
-    templateAt = templateEnd = otherCodesAt = otherCodesEnd = externalIdAt = externalIdEnd = 0;
+    int codeEnd = 1 + Byte.toUnsignedInt(in.get());
+    titleAt = titleEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
     importedVisits = 0;
     isArchived = false;
     author = LinkFrameCodec.NONE.author();
@@ -84,18 +72,6 @@ public final class FrameFields {
     } else if (tag == LinkFrameCodec.TITLE) {
       titleAt = at;
       titleEnd = end;
-    } else if (tag == LinkFrameCodec.NOTE) {
-      noteAt = at;
-      noteEnd = end;
-    } else if (tag == LinkFrameCodec.EXTERNAL_ID) {
-      externalIdAt = at;
-      externalIdEnd = end;
-    } else if (tag == LinkFrameCodec.TEMPLATE) {
-      templateAt = at;
-      templateEnd = end;
-    } else if (tag == LinkFrameCodec.PREVIOUS_CODES) {
-      otherCodesAt = at;
-      otherCodesEnd = end;
     } else if (tag == LinkFrameCodec.OWNER) {
       ownerAt = at;
       ownerEnd = end;
@@ -103,7 +79,7 @@ public final class FrameFields {
       tagsAt = at;
       tagsEnd = end;
       while (in.position() < end) {
-        Varint.read(in); // Fail here rather than in countTags.
+        Varint.read(in); // Fail here rather than in forEachTag.
       }
     }
     in.position(end);
@@ -125,10 +101,6 @@ public final class FrameFields {
     return new String(in.array(), titleAt, titleEnd - titleAt, StandardCharsets.UTF_8);
   }
 
-  String target() {
-    return new String(in.array(), targetAt, in.limit() - targetAt, StandardCharsets.ISO_8859_1);
-  }
-
   /** Hashes the owner with the store's secret seed, so that nobody can choose a collision. */
   public long ownerHash(LinkKeyHash hash) {
     return ownerHash(hash, in.array(), ownerAt, ownerEnd - ownerAt);
@@ -148,92 +120,5 @@ public final class FrameFields {
     while (in.position() < tagsEnd) {
       numbers.accept((int) Varint.read(in));
     }
-  }
-
-  /** Returns how many of these sorted tag numbers the link has. */
-  int countTags(int[] sorted) {
-    int count = 0;
-    in.position(tagsAt);
-    while (in.position() < tagsEnd) {
-      if (Arrays.binarySearch(sorted, (int) Varint.read(in)) >= 0) {
-        count++;
-      }
-    }
-    return count;
-  }
-
-  /**
-   * Returns whether a text that searches cover may have a character for which {@link
-   * Accents#mayBeIn} is true, in UTF-8 or percent-encoded.
-   */
-  public boolean mayHaveAccents() {
-    return mayHaveAccents(titleAt, titleEnd)
-        || mayHaveAccents(targetAt, in.limit())
-        || mayHaveAccents(1, codeEnd)
-        || mayHaveAccents(noteAt, noteEnd)
-        || mayHaveAccents(externalIdAt, externalIdEnd)
-        || mayHaveAccents(templateAt, templateEnd)
-        || mayHaveAccents(otherCodesAt, otherCodesEnd);
-  }
-
-  private boolean mayHaveAccents(int from, int to) {
-    byte[] bytes = in.array();
-    for (int at = skipPlain(from, to); at < to; at = skipPlain(at + 1, to)) {
-      int lead = bytes[at] & 0xff;
-      if (lead == '%' && at + 2 < to) {
-        lead = Character.digit(bytes[at + 1], 16) << 4 | Character.digit(bytes[at + 2], 16);
-      }
-      if (Accents.mayStartWith(lead)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Skips the bytes that cannot start an accented character, but never the last few. */
-  private int skipPlain(int from, int to) {
-    int at = from;
-    for (; at <= to - Long.BYTES; at += Long.BYTES) {
-      long word = in.getLong(at);
-      long starts = AccentSearch.percentSigns(word) | AccentSearch.leadBytes(word);
-      if (starts != 0) {
-        return at + Long.numberOfTrailingZeros(starts) / Byte.SIZE;
-      }
-    }
-    return at;
-  }
-
-  /**
-   * Returns whether the code, target, title, note or external ID contains this lowercase ASCII
-   * text, ignoring the case of ASCII letters.
-   */
-  boolean contains(byte[] text) {
-    return text.length == 0
-        || contains(targetAt, in.limit(), text)
-        || contains(titleAt, titleEnd, text)
-        || contains(1, codeEnd, text)
-        || contains(noteAt, noteEnd, text)
-        || contains(externalIdAt, externalIdEnd, text);
-  }
-
-  private boolean contains(int from, int to, byte[] text) {
-    byte[] bytes = in.array();
-    for (int at = from; at <= to - text.length; at++) {
-      if ((bytes[at] | 0x20) == (text[0] | 0x20) && isAt(at, text)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isAt(int at, byte[] text) {
-    byte[] bytes = in.array();
-    for (int i = 0; i < text.length; i++) {
-      byte b = bytes[at + i];
-      if ((b >= 'A' && b <= 'Z' ? b | 0x20 : b) != text[i]) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -66,8 +66,7 @@ interface BlockCondition {
               hasTags(source.tags().numbers(names), all ? names.size() : 1);
           case LinkFilter.InState inState -> isInState(inState);
           case LinkFilter.AtLimit atLimit -> isAtLimit(atLimit);
-          case LinkFilter.WithNumber(LongPredicate numbers) ->
-              (block, rows, _) -> retain(rows, row -> numbers.test(block.number(row)));
+          case LinkFilter.WithNumber(LongPredicate numbers) -> hasNumber(numbers);
           case LinkFilter.Anonymous(boolean value) -> value ? isAnonymous() : isAnonymous().not();
           case LinkFilter.Overdue overdue -> isOverdue(overdue);
           case LinkFilter.Not(LinkFilter.Condition negated) ->
@@ -98,6 +97,10 @@ interface BlockCondition {
 
   static BlockCondition has(Column column, LongPredicate test) {
     return (block, rows, _) -> block.column(column).retain(rows, test);
+  }
+
+  static BlockCondition hasNumber(LongPredicate numbers) {
+    return (block, rows, _) -> retain(rows, row -> numbers.test(block.number(row)));
   }
 
   /** Leaves every link to be tested on its own. */
@@ -185,7 +188,7 @@ interface BlockCondition {
     };
   }
 
-  private BlockCondition or(BlockCondition other) {
+  default BlockCondition or(BlockCondition other) {
     return not().and(other.not()).not();
   }
 

@@ -2,6 +2,7 @@ package gotourl.store.embedded.search;
 
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.TextFilter;
 import gotourl.store.embedded.record.FrameCondition;
 import gotourl.store.embedded.record.Match;
 import gotourl.store.embedded.table.CodeStart;
@@ -18,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the links of a block that pass a filter. Every list, count and ranking selects its links
- * here, in stages of increasing cost: the columns of the index, a search of the raw frames, a test
- * of one frame, and the decoded link. The first stage decides most filters. Not thread-safe.
+ * here, in stages of increasing cost: the columns of the index, the search text, a test of one
+ * frame, and the decoded link. The first stage decides most filters. Not thread-safe.
  */
 final class BlockScan {
   private final LinkSource source;
   private final LinkFilter filter;
-  private final FrameSearch frames;
   private final BlockCondition indexed;
+  private final BlockCondition inTexts;
 
   /** The conditions that the index cannot decide. */
   private final List<FrameCondition> unindexed = new ArrayList<>();
@@ -38,22 +39,27 @@ final class BlockScan {
   BlockScan(LinkSource source, LinkFilter filter) {
     this.source = source;
     this.filter = filter;
-    this.frames = new FrameSearch(source, filter);
+    TextConditions texts = new TextConditions(source);
     BlockCondition all = (_, _, _) -> {};
+    BlockCondition allTexts = all;
     boolean hasKeyCondition = false;
     for (LinkFilter.Condition condition : cheapestFirst(filter)) {
       Optional<BlockCondition> known = BlockCondition.of(condition, source);
       if (known.isPresent()) {
         all = all.and(known.get());
+      } else if (condition instanceof TextFilter text) {
+        allTexts = allTexts.and(texts.of(text));
       } else {
+        allTexts = texts.narrowing(condition).map(allTexts::and).orElse(allTexts);
         if (condition instanceof LinkFilter.WithPrefix(String prefix)) {
           all = all.and(BlockCondition.has(Column.CODE_START, CodeStart.matching(prefix)));
         }
-        unindexed.add(FrameCondition.of(condition, source.tags()));
+        unindexed.add(FrameCondition.of(condition));
         hasKeyCondition |= condition instanceof LinkFilter.OnKey;
       }
     }
     this.indexed = all;
+    this.inTexts = allTexts;
     this.testsKeys = hasKeyCondition;
   }
 
@@ -73,7 +79,7 @@ final class BlockScan {
     };
   }
 
-  /** Returns whether the index alone rules links out, which takes microseconds per block. */
+  /** Returns whether links are ruled out without being read, in microseconds per block. */
   boolean isIndexed() {
     return unindexed.isEmpty();
   }
@@ -94,7 +100,7 @@ final class BlockScan {
     BitSet unsure = new BitSet(0);
     indexed.narrow(block, rows, unsure);
     range.accept(block, rows);
-    frames.narrow(block, rows);
+    inTexts.narrow(block, rows, unsure);
     return new Candidates(block, rows, unsure);
   }
 
@@ -134,9 +140,11 @@ final class BlockScan {
     }
 
     int count() {
-      return isIndexed() && unsure.isEmpty()
-          ? rows.cardinality()
-          : (int) rows.stream().filter(this::passes).count();
+      BitSet undecided = (BitSet) rows.clone();
+      if (isIndexed()) {
+        undecided.and(unsure);
+      }
+      return rows.cardinality() - (int) undecided.stream().filter(row -> !passes(row)).count();
     }
   }
 }

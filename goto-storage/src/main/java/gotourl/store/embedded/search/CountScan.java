@@ -84,9 +84,4 @@ final class CountScan implements Search {
   public Page page() {
     return Page.of(new Total(count, isComplete()));
   }
-
-  @Override
-  public void close() {
-    source.close();
-  }
 }

@@ -151,9 +151,4 @@ final class CreatedScan implements Search {
   public Listed page() {
     return isComplete() ? page.page() : new Unlisted(Unlisted.Reason.TIMEOUT, TIME_LIMIT);
   }
-
-  @Override
-  public void close() {
-    source.close();
-  }
 }

@@ -1,7 +1,6 @@
 package gotourl.store.embedded.search;
 
 import gotourl.journal.Disk;
-import gotourl.journal.RawFrameReader;
 import gotourl.journal.Segments;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -36,8 +35,7 @@ public final class LinkSearches {
     this.links = links;
     this.segments = segments;
     this.disk = disk;
-    RawFrameReader raw = new RawFrameReader(segments, disk);
-    this.sources = () -> links.source(raw);
+    this.sources = links::source;
     this.scanLoop = new ScanLoop(sources, System::nanoTime);
   }
 

@@ -78,11 +78,6 @@ final class PageScan implements Search {
         isAtEnd() ? Optional.empty() : Optional.of(new Cursor(listing.from().order(), at)));
   }
 
-  @Override
-  public void close() {
-    source.close();
-  }
-
   private boolean isComplete() {
     return isFull || isAtEnd();
   }

@@ -52,7 +52,7 @@ public final class ScanLoop {
    * How long short steps run without yielding. On a busy core, each yield can cost a whole time
    * slice of the operating system, which is a thousand times as long as such a step.
    */
-  private static final long SHORT_STEPS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  static final long SHORT_STEPS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
    * The total timeout for a search. It leaves room for one time slice of every other queued search,
@@ -337,6 +337,6 @@ public final class ScanLoop {
      * Closes any open files. Call this method on the thread that runs the steps. If another step
      * runs, it reopens the files.
      */
-    void close();
+    default void close() {}
   }
 }

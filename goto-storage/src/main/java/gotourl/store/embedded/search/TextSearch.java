@@ -1,20 +1,17 @@
 package gotourl.store.embedded.search;
 
-import java.io.ByteArrayOutputStream;
+import gotourl.store.embedded.table.TextBlock;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /**
- * Finds a string in raw bytes at memory speed, ignoring the bits in which variants of its
- * characters differ.
+ * Finds a string in raw bytes at memory speed.
  *
  * <p>It compares two bytes of the string at eight offsets at once (SWAR). XOR with the repeated
  * byte leaves a zero byte at each match, and OR of both results leaves a zero byte where both
- * match. Setting the ignored bits first makes all variants equal. For ASCII letters that is bit
- * 0x20, which turns no other byte into a letter. The JIT vectorizes the loop over each kilobyte.
+ * match. The JIT vectorizes the loop over each kilobyte.
  *
  * <p>The two bytes are the rarest in the string, so the rest is seldom compared. If that estimate
  * proves wrong, the search switches to bytes that would have excluded the false matches. The
@@ -32,7 +29,6 @@ final class TextSearch {
 
   private static final long ONES = 0x0101010101010101L;
   private static final long HIGH_BITS = 0x8080808080808080L;
-  private static final int CASE_BIT = 0x20;
 
   /** The number of words compared per step of the slower loop, which locates possible matches. */
   private static final int UNROLLED = 4;
@@ -47,7 +43,7 @@ final class TextSearch {
 
   /**
    * The bytes of typical URLs, most frequent first (an estimate). The bytes of {@code https://www.}
-   * lead, because nearly every frame contains that prefix. Unlisted bytes count as the rarest. A
+   * lead, because nearly every link contains that prefix. Unlisted bytes count as the rarest. A
    * wrong order only slows down the search.
    */
   private static final String COMMON = "/:.wtpsheaoinrmcldgu-fbk012yv=345678?_9%xjqz&";
@@ -58,10 +54,7 @@ final class TextSearch {
    */
   private static final int MAX_FALSE_FINDS = 32;
 
-  /** The text with all ignored bits set. */
   private final byte[] text;
-
-  private final byte[] ignored;
 
   /** The offsets in the text of the two bytes that are compared first, with {@code near <= far}. */
   private int near;
@@ -74,9 +67,6 @@ final class TextSearch {
   private long nearByte;
   private long farByte;
   private long thirdByte;
-  private long nearIgnored;
-  private long farIgnored;
-  private long thirdIgnored;
 
   /**
    * The number of false matches since {@link #find} was called or the compared bytes last changed.
@@ -89,76 +79,31 @@ final class TextSearch {
   /** The offset in the search text at which the most recent false match differed from the text. */
   private int lastDifference;
 
-  /**
-   * Prepares a search that ignores the case of ASCII letters.
-   *
-   * @param text a non-empty string whose ASCII letters are lowercase
-   */
-  TextSearch(String text) {
-    this(text.getBytes(StandardCharsets.UTF_8));
-  }
-
   private TextSearch(byte[] text) {
-    this(text, caseBits(text));
+    this.text = text;
+    newest = rarestExcept(NONE, NONE);
+    choose(newest, rarestExcept(newest, NONE));
   }
 
-  private TextSearch(byte[] text, byte[] ignored) {
-    if (text.length == 0) {
+  static TextSearch of(String text) {
+    if (text.isEmpty()) {
       throw new IllegalArgumentException("the search text must not be empty");
     }
-    this.text = text;
-    this.ignored = ignored;
-    int rarest = rarestExcept(NONE, NONE);
-    newest = rarest;
-    choose(rarest, rarestExcept(rarest, NONE));
+    return new TextSearch(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Prepares a search that finds all variants of a string, and possibly some false positives.
-   *
-   * @param characters the variants of each character, which must have equal lengths
-   */
-  static TextSearch ofVariants(List<List<byte[]>> characters) {
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
-    ByteArrayOutputStream ignored = new ByteArrayOutputStream();
-    for (List<byte[]> variants : characters) {
-      byte[] first = variants.getFirst();
-      byte[] bits = new byte[first.length];
-      for (byte[] variant : variants) {
-        byte[] caseBits = caseBits(variant);
-        for (int i = 0; i < first.length; i++) {
-          bits[i] |= (byte) ((variant[i] ^ first[i]) | caseBits[i]);
-        }
-      }
-      for (int i = 0; i < first.length; i++) {
-        text.write(first[i] | bits[i]);
-        ignored.write(bits[i]);
-      }
-    }
-    return new TextSearch(text.toByteArray(), ignored.toByteArray());
+  /** Prepares a search for the start of one of the texts in a {@link TextBlock}. */
+  static TextSearch ofStart(String start) {
+    byte[] bytes = (" " + start).getBytes(StandardCharsets.UTF_8);
+    bytes[0] = TextBlock.SEPARATOR;
+    return new TextSearch(bytes);
   }
 
-  /**
-   * Prepares a search for a whole short code with its length prefix, as stored in frames.
-   *
-   * @param code a short code whose ASCII letters are lowercase
-   */
-  static TextSearch ofCode(String code) {
-    byte[] bytes = code.getBytes(StandardCharsets.UTF_8);
-    byte[] text = new byte[1 + bytes.length];
-    text[0] = (byte) bytes.length;
-    System.arraycopy(bytes, 0, text, 1, bytes.length);
-    byte[] ignored = caseBits(text);
-    ignored[0] = 0;
-    return new TextSearch(text, ignored);
-  }
-
-  private static byte[] caseBits(byte[] text) {
-    byte[] bits = new byte[text.length];
-    for (int i = 0; i < text.length; i++) {
-      bits[i] = (byte) (text[i] >= 'a' && text[i] <= 'z' ? CASE_BIT : 0);
-    }
-    return bits;
+  /** Prepares a search for one of the texts in a {@link TextBlock}. */
+  static TextSearch ofWhole(String whole) {
+    byte[] bytes = (" " + whole + " ").getBytes(StandardCharsets.UTF_8);
+    bytes[0] = bytes[bytes.length - 1] = TextBlock.SEPARATOR;
+    return new TextSearch(bytes);
   }
 
   private void choose(int one, int other) {
@@ -166,11 +111,8 @@ final class TextSearch {
     far = Math.max(one, other);
     nearByte = ONES * (this.text[near] & 0xff);
     farByte = ONES * (this.text[far] & 0xff);
-    nearIgnored = ONES * (ignored[near] & 0xff);
-    farIgnored = ONES * (ignored[far] & 0xff);
     third = rarestExcept(near, far);
     thirdByte = ONES * (text[third] & 0xff);
-    thirdIgnored = ONES * (ignored[third] & 0xff);
   }
 
   /**
@@ -247,18 +189,15 @@ final class TextSearch {
     long nears = chunk + near;
     long fars = chunk + far;
     long thirds = chunk + third;
-    long nearBits = nearIgnored;
-    long farBits = farIgnored;
-    long thirdBits = thirdIgnored;
     long nearWanted = nearByte;
     long farWanted = farByte;
     long thirdWanted = thirdByte;
     long zeros = 0;
     for (int i = 0; i < CHUNK; i += Long.BYTES) {
       long all =
-          ((bytes.get(WORD, nears + i) | nearBits) ^ nearWanted)
-              | ((bytes.get(WORD, fars + i) | farBits) ^ farWanted)
-              | ((bytes.get(WORD, thirds + i) | thirdBits) ^ thirdWanted);
+          (bytes.get(WORD, nears + i) ^ nearWanted)
+              | (bytes.get(WORD, fars + i) ^ farWanted)
+              | (bytes.get(WORD, thirds + i) ^ thirdWanted);
       zeros |= (all - ONES) & ~all & HIGH_BITS;
     }
     return zeros != 0;
@@ -309,8 +248,8 @@ final class TextSearch {
    * false negatives.
    */
   private long zeros(MemorySegment bytes, long at) {
-    long nears = (bytes.get(WORD, at + near) | nearIgnored) ^ nearByte;
-    long fars = (bytes.get(WORD, at + far) | farIgnored) ^ farByte;
+    long nears = bytes.get(WORD, at + near) ^ nearByte;
+    long fars = bytes.get(WORD, at + far) ^ farByte;
     long both = nears | fars;
     return (both - ONES) & ~both & HIGH_BITS;
   }
@@ -318,8 +257,7 @@ final class TextSearch {
   /** Returns the offset in the text of the first differing byte, or {@link #NONE} if all match. */
   private int difference(MemorySegment bytes, long at) {
     for (int i = 0; i < text.length; i++) {
-      byte here = bytes.get(ValueLayout.JAVA_BYTE, at + i);
-      if ((byte) (here | ignored[i]) != text[i]) {
+      if (bytes.get(ValueLayout.JAVA_BYTE, at + i) != text[i]) {
         return i;
       }
     }
@@ -340,19 +278,8 @@ final class TextSearch {
     return rarest == NONE ? one : rarest;
   }
 
-  /** Returns an estimate of how rare the text is, for comparison with other searches. */
-  int rarity() {
-    return rarity(near) + rarity(far) + rarity(third);
-  }
-
-  /**
-   * Estimates how rare a byte of the text is. Each ignored bit, other than the letter case bit,
-   * doubles the expected number of matches.
-   */
   private int rarity(int at) {
-    byte b = text[at];
-    int rank = b < 0 ? -1 : COMMON.indexOf(b);
-    int bits = Integer.bitCount(ignored[at] & 0xff & ~CASE_BIT);
-    return (rank < 0 ? COMMON.length() : rank) - bits * COMMON.length() / Byte.SIZE;
+    int rank = text[at] == TextBlock.SEPARATOR ? 0 : COMMON.indexOf(text[at]);
+    return rank < 0 ? COMMON.length() : rank;
   }
 }

@@ -76,7 +76,6 @@ final class BlockIndexer {
     block.set(Column.CODE_START, CodeStart.of(new String(frame.code(), StandardCharsets.UTF_8)));
     block.set(Column.AUTHOR, fields.author());
     block.set(Column.IS_ARCHIVED, fields.isArchived());
-    block.set(Column.MAY_HAVE_ACCENTS, fields.mayHaveAccents());
     block.set(Column.IMPORTED_VISITS, fields.importedVisits());
     fields.forEachTag(tag -> block.add(ListColumn.TAGS, tag));
   }

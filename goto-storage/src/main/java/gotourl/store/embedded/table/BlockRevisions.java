@@ -5,6 +5,7 @@ import static gotourl.store.embedded.table.IndexBlock.ROWS;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the changes to each block of link numbers, and remembers which links the latest ones
@@ -16,6 +17,9 @@ final class BlockRevisions {
 
   /** The number of changes that a slot remembers, which is a power of two. */
   static final int KEPT = 64;
+
+  /** The state of a block that a cache has seen. It covers {@code count} numbers. */
+  record Version(int revision, int count) {}
 
   private final AtomicIntegerArray revisions = new AtomicIntegerArray(SLOTS);
 
@@ -31,6 +35,25 @@ final class BlockRevisions {
   /** Returns the revision of the block that has this number. */
   int of(long number) {
     return revisions.get(slot(number));
+  }
+
+  /** Returns a block's version. Read it before the links, so that it misses no change to them. */
+  Version version(long first, long numbersEnd) {
+    return new Version(of(first), Math.clamp(numbersEnd - first, 0, ROWS));
+  }
+
+  /** Returns the rows that have changed or were added, or all if those are not known. */
+  BitSet outdatedRows(long first, @Nullable Version old, Version now) {
+    BitSet rows = new BitSet(0);
+    rows.set(0, now.count);
+    if (old != null) {
+      changedRows(first, old.revision, now.revision)
+          .ifPresent(changedRows -> {
+            rows.clear(0, old.count);
+            rows.or(changedRows);
+          });
+    }
+    return rows;
   }
 
   /**

@@ -32,7 +32,6 @@ public final class IndexBlock {
     HAS_SEVERAL_CODES,
     /** Marks the links that list a code which did not point back to them. */
     LACKS_A_CODE,
-    MAY_HAVE_ACCENTS,
     /** The ordinal of the {@link LinkState}, or {@link #LIMITED}. */
     STATE,
     CREATED_MILLIS,

@@ -5,6 +5,7 @@ import static gotourl.store.embedded.table.IndexBlock.ROWS;
 import gotourl.journal.Disk;
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.index.WordHeap;
+import gotourl.store.embedded.table.BlockRevisions.Version;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -85,7 +86,7 @@ public final class LinkIndex {
 
   private final NumberIndex numbers;
   private final Supplier<BlockIndexer> indexers;
-  private final BlockRevisions revisions = new BlockRevisions();
+  private final BlockRevisions revisions;
   private final Map<Long, @Nullable Entry[]> groups = new HashMap<>();
   private volatile WordHeap heap = new WordHeap();
   private final Reader outdatedBlocks = new Reader();
@@ -105,8 +106,9 @@ public final class LinkIndex {
 
   private int shrunkRevision;
 
-  LinkIndex(NumberIndex numbers, Supplier<BlockIndexer> indexers) {
+  LinkIndex(NumberIndex numbers, BlockRevisions revisions, Supplier<BlockIndexer> indexers) {
     this.numbers = numbers;
+    this.revisions = revisions;
     this.indexers = indexers;
   }
 
@@ -306,29 +308,20 @@ public final class LinkIndex {
 
   /** Indexes the links that have changed or were added, or all if those are not known. */
   private Entry update(long first, @Nullable Entry old) {
-    // A change that the block misses comes after these two reads, and so invalidates it.
-    int revision = revisions.of(first);
-    int count = count(first);
-    BitSet rows = new BitSet(ROWS);
-    rows.set(0, count);
-    if (old != null) {
-      revisions
-          .changedRows(first, old.revision, revision)
-          .ifPresent(changed -> {
-            rows.clear(0, old.count);
-            rows.or(changed);
-          });
-      if (rows.isEmpty()) {
-        return new Entry(
-            first,
-            count,
-            revision,
-            old.oldestMillis,
-            old.newestMillis,
-            old.address,
-            old.words,
-            old.isSqueezed);
-      }
+    Version now = revisions.version(first, numbers.end());
+    BitSet rows =
+        revisions.outdatedRows(
+            first, old == null ? null : new Version(old.revision, old.count), now);
+    if (old != null && rows.isEmpty()) {
+      return new Entry(
+          first,
+          now.count(),
+          now.revision(),
+          old.oldestMillis,
+          old.newestMillis,
+          old.address,
+          old.words,
+          old.isSqueezed);
     }
     if (indexer == null) {
       indexer = indexers.get();
@@ -340,12 +333,12 @@ public final class LinkIndex {
         add(
             new Content(
                 first,
-                count,
+                now.count(),
                 block.oldestMillis(),
                 block.newestMillis(),
                 squeezed.orElse(block.words()),
                 squeezed.isPresent()),
-            revision);
+            now.revision());
     if (old != null) {
       heap.free(old.address, old.words);
     } else {

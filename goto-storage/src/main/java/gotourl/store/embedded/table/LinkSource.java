@@ -1,19 +1,16 @@
 package gotourl.store.embedded.table;
 
-import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
 import gotourl.link.SearchRow;
 import gotourl.owner.Owner;
 import gotourl.store.embedded.record.FrameCondition;
 import gotourl.store.embedded.record.Match;
 import gotourl.store.embedded.record.TagTable;
-import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view of the store that a scan uses: the index, raw frame bytes, and decoded links. One scan
+ * The view of the store that a scan uses: the index, the search text, and decoded links. One scan
  * thread may use it concurrently with the writer, and may or may not see concurrent changes.
  */
 public interface LinkSource {
@@ -37,18 +34,8 @@ public interface LinkSource {
   /** Returns the position of a link's newest frame, or {@link #NOWHERE}. */
   long position(long number);
 
-  /**
-   * Returns the unverified bytes from the frame at {@code first} to the end of the frame at {@code
-   * last}, or null if they are not available. Both positions must be in the same segment, at most
-   * {@link RawFrameReader#MAX_BYTES} apart. The bytes are valid until the next call.
-   */
-  @Nullable MemorySegment bytes(long first, long last);
-
-  /**
-   * Appends the part of a link's newest frame that has its texts. Returns false if the link is not
-   * served, or if the buffer has no room for it.
-   */
-  boolean tryCopy(long number, ByteBuffer out);
+  /** Returns the texts of a block. They are valid until the next call on any source. */
+  TextBlock texts(long first);
 
   /** Returns the link with this number, or null if it is not served. */
   @Nullable Link link(long number);
@@ -58,7 +45,4 @@ public interface LinkSource {
 
   /** Implements {@link SearchRow#text}. */
   String text(long number, SearchRow.Text field);
-
-  /** Releases the file used by {@link #bytes}. Both methods must be called on the same thread. */
-  void close();
 }

@@ -2,7 +2,6 @@ package gotourl.store.embedded.table;
 
 import gotourl.journal.FrameReader;
 import gotourl.journal.Position;
-import gotourl.journal.RawFrameReader;
 import gotourl.journal.ReplayStart;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.Segments;
@@ -71,7 +70,10 @@ public final class LinkTable {
 
   private final SupersededBytes superseded = new SupersededBytes();
 
-  private final LinkIndex searchIndex = new LinkIndex(numbers, () -> new BlockIndexer(this));
+  private final BlockRevisions revisions = new BlockRevisions();
+  private final LinkIndex searchIndex =
+      new LinkIndex(numbers, revisions, () -> new BlockIndexer(this));
+  private final SearchTexts searchTexts = new SearchTexts(numbers, revisions);
 
   private volatile long nextNumber;
 
@@ -260,6 +262,10 @@ public final class LinkTable {
 
   public LinkIndex searchIndex() {
     return searchIndex;
+  }
+
+  public SearchTexts searchTexts() {
+    return searchTexts;
   }
 
   public TagTable tags() {
@@ -519,15 +525,9 @@ public final class LinkTable {
         && (lookup.frame().hasSeveralCodes() || lookup.frame().mayBeOtherCode());
   }
 
-  /**
-   * Creates a {@link LinkSource} for scanning one page of search results. Only one thread at a time
-   * may use it.
-   *
-   * @param raw the frame reader, which several pages may share as long as they do not read
-   *     concurrently
-   */
-  public LinkSource source(RawFrameReader raw) {
-    return new SearchedLinks(this, numbers, raw);
+  /** Creates a {@link LinkSource} for one page of search results, and for one thread at a time. */
+  public LinkSource source() {
+    return new SearchedLinks(this, numbers);
   }
 
   public long size() {

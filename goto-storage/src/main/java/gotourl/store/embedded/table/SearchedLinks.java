@@ -1,6 +1,5 @@
 package gotourl.store.embedded.table;
 
-import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
 import gotourl.link.SearchRow;
 import gotourl.owner.Owner;
@@ -11,30 +10,21 @@ import gotourl.store.embedded.record.FrameFields;
 import gotourl.store.embedded.record.LinkFrame;
 import gotourl.store.embedded.record.Match;
 import gotourl.store.embedded.record.TagTable;
-import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 final class SearchedLinks implements LinkSource {
-  private static final Logger LOG = System.getLogger(SearchedLinks.class.getName());
-
   private final LinkTable table;
   private final NumberIndex numbers;
   private final LinkIndex.Reader index;
   private final NumberedLinks links;
-  private final RawFrameReader raw;
   private final FrameFields fields = new FrameFields();
 
-  SearchedLinks(LinkTable table, NumberIndex numbers, RawFrameReader raw) {
+  SearchedLinks(LinkTable table, NumberIndex numbers) {
     this.table = table;
     this.numbers = numbers;
     this.index = table.searchIndex().new Reader();
     this.links = table.byNumber();
-    this.raw = raw;
   }
 
   @Override
@@ -69,18 +59,8 @@ final class SearchedLinks implements LinkSource {
   }
 
   @Override
-  public @Nullable MemorySegment bytes(long first, long last) {
-    return raw.read(first, last);
-  }
-
-  @Override
-  public boolean tryCopy(long number, ByteBuffer out) {
-    LinkFrame frame = links.frame(number);
-    if (frame == null || frame.restBytes() > out.remaining()) {
-      return false;
-    }
-    frame.copyRest(out);
-    return true;
+  public TextBlock texts(long first) {
+    return table.searchTexts().read(first, links);
   }
 
   @Override
@@ -105,14 +85,5 @@ final class SearchedLinks implements LinkSource {
       case TARGET -> frame.target();
       case TITLE -> fields.read(frame) ? fields.title() : "";
     };
-  }
-
-  @Override
-  public void close() {
-    try {
-      raw.close();
-    } catch (IOException e) {
-      LOG.log(Level.DEBUG, "cannot close a segment after reading it", e);
-    }
   }
 }

@@ -118,7 +118,7 @@ class CountAndCreatedOrderTest {
     saveAll();
     var _ =
         store.move(key(shop, "flyer"), LinkStore.ANY_VERSION, key("menu"), some.content(), true);
-    for (int i = 0; i < 2 * FrameSearch.MIN_FRAMES; i++) {
+    for (int i = 0; i < 2 * TextConditions.MIN_ROWS; i++) {
       add("k" + i, i);
     }
     saveAll();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.Batch;
 import gotourl.journal.Journal;
-import gotourl.journal.RawFrameReader;
 import gotourl.journal.Save;
 import gotourl.journal.Save.Refusal;
 import gotourl.journal.SaveLoop;
@@ -170,8 +169,7 @@ class LinkTableTest {
   private static List<Link> listed(StoreTables tables) {
     // The scan needs a reader of raw bytes only to apply a filter. This request has no filter, so a
     // reader without any segments is enough.
-    RawFrameReader none = new RawFrameReader(new Segments(), new SimDisk(1));
-    PageScan scan = new PageScan(tables.links().source(none), ListRequest.first(Order.NEWEST, 10));
+    PageScan scan = new PageScan(tables.links().source(), ListRequest.first(Order.NEWEST, 10));
     assertThat(scan.step()).isFalse();
     return scan.page().links();
   }

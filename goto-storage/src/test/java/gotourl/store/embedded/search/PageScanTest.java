@@ -3,7 +3,6 @@ package gotourl.store.embedded.search;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.journal.RawFrameReader;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -12,18 +11,14 @@ import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.TextFilter;
-import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.table.FrameSource;
-import gotourl.store.embedded.table.IndexBlock;
 import gotourl.support.Listings;
 import gotourl.support.Seed;
-import gotourl.support.SimDisk;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +31,9 @@ class PageScanTest {
 
   @Test
   @Tag("long")
-  void aByteScanMatchesAReferenceList() {
+  void aScanMatchesAReferenceList() {
     for (int round = 0; round < Seed.rounds(12, 3_000); round++) {
       FrameSource source = someLinks();
-      if (random.nextBoolean()) {
-        source.readable = random.nextInt(source.segments() + 1);
-      }
       for (int i = 0; i < 10; i++) {
         LinkFilter filter = someFilter();
         List<Link> passing = source.links.values().stream().filter(filter::passes).toList();
@@ -54,7 +46,7 @@ class PageScanTest {
 
   @Test
   void aTextWithoutMatchesNeedsNoDecodingEvenAfterEdits() {
-    FrameSource source = new FrameSource(random);
+    FrameSource source = new FrameSource();
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://t/" + number));
     }
@@ -69,7 +61,7 @@ class PageScanTest {
 
   @Test
   void bothTextsMustMatchBeforeAFrameIsDecoded() {
-    FrameSource source = new FrameSource(random);
+    FrameSource source = new FrameSource();
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://everywhere/" + number));
     }
@@ -81,7 +73,7 @@ class PageScanTest {
   @Test
   void aCommonWordWithARareOneNeedsAlmostNoDecoding() {
     for (String words : List.of("everywhere 4321", "4321 everywhere", "everywhere/ /4321")) {
-      FrameSource source = new FrameSource(random);
+      FrameSource source = new FrameSource();
       for (int number = 0; number < 5_000; number++) {
         source.put(link(number, 1, "http://everywhere/" + number));
       }
@@ -90,53 +82,9 @@ class PageScanTest {
     }
   }
 
-  /**
-   * The search compares raw UTF-8 bytes, in which "ä" and "Ä" differ. It must find a link whichever
-   * of the two the link contains.
-   */
-  @Test
-  void aByteScanMatchesEitherCaseOfANonAsciiText() {
-    for (String letter : List.of("\u00e4", "\u00c4")) {
-      FrameSource source = new FrameSource(random);
-      for (int number = 0; number < 5_000; number++) {
-        source.put(link("k" + letter + number, number, 1, "http://t/"));
-      }
-      assertThat(all(source, Order.NEWEST, text("k\u00c4432"), 1_000))
-          .extracting(link -> link.key().code())
-          .hasSize(11)
-          .allMatch(code -> code.startsWith("k" + letter + "432"));
-      assertThat(source.decoded).isEqualTo(11);
-    }
-  }
-
-  /**
-   * The links of one block take about 700 KB here. One read covers at most 256 KiB, so the search
-   * has to read the block in several parts.
-   */
-  @Test
-  void aBlockOfLongLinksIsSearchedInSeveralChunks() throws Exception {
-    SimDisk disk = new SimDisk(1);
-    EmbeddedStore written = SimStore.open(disk);
-    for (int number = 0; number < IndexBlock.ROWS; number++) {
-      written.add(key("k" + number), "http://t/" + "x".repeat(700) + "/" + number % 2);
-      written.saveOnce();
-    }
-    written.close();
-    try (EmbeddedStore store = SimStore.open(disk)) {
-      long apart =
-          NumberEntry.position(store.tables().links().entry(IndexBlock.ROWS - 1L))
-              - NumberEntry.position(store.tables().links().entry(0));
-      assertThat(apart).isBetween(2L * RawFrameReader.MAX_BYTES, 4L * RawFrameReader.MAX_BYTES);
-      for (Order order : List.of(Order.NEWEST, Order.OLDEST)) {
-        assertThat(all(store, order, text("/t/x"))).hasSize(IndexBlock.ROWS);
-        assertThat(all(store, order, text("x/1"))).hasSize(IndexBlock.ROWS / 2);
-      }
-    }
-  }
-
   @Test
   void aTimeRangeWithoutLinksNeedsNoDecoding() {
-    FrameSource source = new FrameSource(random);
+    FrameSource source = new FrameSource();
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://t/" + number));
     }
@@ -148,58 +96,24 @@ class PageScanTest {
     assertThat(source.decoded).isEqualTo(500);
   }
 
-  /**
-   * A scan normally searches the raw bytes of many adjacent links before it decodes any. With fewer
-   * than {@code MIN_FRAMES} links, that is not worth the extra read, so it must decode them
-   * directly.
-   */
   @Test
-  void aFewLinksAreDecodedWithoutAByteScan() {
-    FrameSource source = new FrameSource(random);
-    for (int number = 0; number < FrameSearch.MIN_FRAMES - 1; number++) {
+  void aFewLinksAreDecodedWithoutReadingTheirTexts() {
+    FrameSource source = new FrameSource();
+    for (int number = 0; number < TextConditions.MIN_ROWS - 1; number++) {
       source.put(link(number, 1, "http://t/" + number));
     }
-    source.meanwhile =
-        () -> {
-          throw new AssertionError("bytes were asked for");
-        };
-    assertThat(all(source, Order.NEWEST, text("/3"), 10)).hasSize(1);
+    source.meanwhile = () -> Assertions.fail("the texts were read");
+    assertThat(all(source, Order.NEWEST, text("t/3"), 10)).hasSize(1);
   }
 
-  /**
-   * After link 50 is edited, its old version with the text "former" still lies among the bytes that
-   * are searched. That match must be ignored, so only 99 of the 100 links are found.
-   */
   @Test
-  void anEarlierVersionIsNotFound() {
-    FrameSource source = new FrameSource(random);
+  void aLinkThatIsTooLongForTheSearchTextIsDecoded() {
+    FrameSource source = new FrameSource();
     for (int number = 0; number < 100; number++) {
-      source.put(link(number, 1, "http://former/"));
+      source.put(link(number, 1, "http://t/" + "x".repeat(number < 2 ? 5_000 : 1) + "/" + number));
     }
-    source.put(link(50, 2, "http://now/"));
-    assertThat(all(source, Order.OLDEST, text("former"), 10)).hasSize(99);
-    assertThat(all(source, Order.OLDEST, text("now"), 10)).hasSize(1);
-  }
-
-  /**
-   * Simulates a compaction in the middle of a scan, after the scan has looked up where the links
-   * are stored but before it reads them. Those positions then hold unrelated bytes, but the scan
-   * must still find every link.
-   */
-  @Test
-  void aLinkThatMovesBeforeItsBytesAreSearchedIsFound() {
-    FrameSource source = new FrameSource(random);
-    for (int number = 0; number < 2_000; number++) {
-      source.put(link(number, 1, "http://t/" + number));
-    }
-    AtomicInteger stretches = new AtomicInteger();
-    source.meanwhile =
-        () -> {
-          if (stretches.getAndIncrement() == 3) {
-            source.moveAll();
-          }
-        };
-    assertThat(all(source, Order.NEWEST, text("http"), 1_000)).hasSize(2_000);
+    assertThat(all(source, Order.NEWEST, text("x/0"), 10)).hasSize(1);
+    assertThat(source.decoded).isEqualTo(2);
   }
 
   @Test
@@ -220,7 +134,7 @@ class PageScanTest {
 
   @Test
   void aCursorBeyondTheEndIsHarmless() {
-    FrameSource source = new FrameSource(random);
+    FrameSource source = new FrameSource();
     source.put(link(3, 1, "http://t/"));
     assertThat(
             page(source, new ListRequest(new Cursor(Order.OLDEST, Long.MAX_VALUE), 10, text("t"))))
@@ -230,12 +144,9 @@ class PageScanTest {
         .hasSize(1);
   }
 
-  /**
-   * Returns random links, with deletions, edits that move frames to the end, and gaps in the
-   * numbers.
-   */
+  /** Returns random links, with deletions, edits and gaps in the numbers. */
   private FrameSource someLinks() {
-    FrameSource source = new FrameSource(random);
+    FrameSource source = new FrameSource();
     long number = random.nextInt(3);
     List<Long> numbers = new ArrayList<>();
     for (int i = random.nextInt(4_000); i >= 0; i--) {
@@ -296,12 +207,6 @@ class PageScanTest {
   private static Link link(String code, long number, int version, String target) {
     Instant created = Instant.ofEpochMilli(number % 10);
     return new Link(number, version, key(code), target, created, created);
-  }
-
-  private static List<Link> all(EmbeddedStore store, Order order, LinkFilter filter) {
-    return Listings.all(
-        ListRequest.first(order, 1_000).withFilter(filter),
-        listing -> SimStore.page(store, listing));
   }
 
   private static List<Link> all(FrameSource source, Order order, LinkFilter filter, int limit) {

@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -34,10 +33,12 @@ class ScanLoopTest {
   private static final int LINKS = 4 * IndexBlock.ROWS;
 
   private final AtomicLong nanos = new AtomicLong(-5);
-  private final FrameSource source = new FrameSource(new Random(1));
+  private final FrameSource source = new FrameSource();
+  private int closed;
   private final ScanLoop loop = new ScanLoop(() -> source, nanos::get);
 
   ScanLoopTest() {
+    source.meanwhile = () -> nanos.addAndGet(ScanLoop.SHORT_STEPS_NANOS);
     for (int number = 0; number < LINKS; number++) {
       source.put(new Link(number, 1, key("k" + number), "http://t/", Instant.EPOCH, Instant.EPOCH));
     }
@@ -221,19 +222,19 @@ class ScanLoopTest {
    */
   @Test
   void aSearchReleasesItsResourcesHoweverItEnds() {
-    var _ = search("t");
+    var _ = loop.submit(new Closing(new PageScan(source, filtered("t"))));
     loop.scanOnce();
-    assertThat(source.closed).isEqualTo(1);
-    PendingPage cancelled = search("x");
+    assertThat(closed).isEqualTo(1);
+    PendingPage cancelled = loop.submit(new Closing(new PageScan(source, filtered("x"))));
     loop.scanOnce();
-    assertThat(source.closed).isEqualTo(1);
+    assertThat(closed).isEqualTo(1);
     cancelled.cancel(false);
     loop.scanOnce();
-    assertThat(source.closed).isEqualTo(2);
-    var _ = search("x");
+    assertThat(closed).isEqualTo(2);
+    var _ = loop.submit(new Closing(new PageScan(source, filtered("x"))));
     loop.scanOnce();
     loop.close();
-    assertThat(source.closed).isEqualTo(3);
+    assertThat(closed).isEqualTo(3);
   }
 
   @Test
@@ -252,7 +253,7 @@ class ScanLoopTest {
   /** A bug or an unreadable file fails only the search that runs into it. */
   @Test
   void aSearchThatFailsDoesNotEndTheOthers() {
-    FrameSource broken = new FrameSource(new Random(1));
+    FrameSource broken = new FrameSource();
     source.links.values().forEach(broken::put);
     broken.meanwhile =
         () -> {
@@ -319,6 +320,35 @@ class ScanLoopTest {
     @Override
     public void close() {
       isOpen = false;
+    }
+  }
+
+  /** A search that counts how often it is closed. */
+  private final class Closing implements ScanLoop.Search {
+    private final PageScan scan;
+
+    Closing(PageScan scan) {
+      this.scan = scan;
+    }
+
+    @Override
+    public boolean step() {
+      return scan.step();
+    }
+
+    @Override
+    public boolean hasCursor() {
+      return true;
+    }
+
+    @Override
+    public Page page() {
+      return scan.page();
+    }
+
+    @Override
+    public void close() {
+      closed++;
     }
   }
 }

@@ -69,11 +69,6 @@ class ScanRaceTest {
     }
   }
 
-  /**
-   * Edits all links, and then filters them by creation time. The edits are made in order, so the
-   * new versions are adjacent on disk and the search takes its fast path over raw bytes. That path
-   * must use the time of creation, not the time of the edit.
-   */
   @Test
   void anEditedLinkKeepsItsCreationTime() throws Exception {
     try (EmbeddedStore store = filled()) {

@@ -1,5 +1,6 @@
 package gotourl.store.embedded.search;
 
+import gotourl.io.TemporaryFile;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
@@ -148,15 +149,18 @@ public final class SimStore {
       long minCheckpointBytes,
       long seed)
       throws IOException, OpenException {
-    return StoreOpener.open(
-        disk,
-        new Journal.Options(RecordCodec.CONTENT, sync, maxSegmentBytes, 1 << 14),
-        new EmbeddedStore.Options(
-            Path.of("unused"), sync, 1 << 10, foldsCase, acceptLoss, retention, false),
-        minCheckpointBytes,
-        clock,
-        new Random(seed),
-        List.of());
+    EmbeddedStore store =
+        StoreOpener.open(
+            disk,
+            new Journal.Options(RecordCodec.CONTENT, sync, maxSegmentBytes, 1 << 14),
+            new EmbeddedStore.Options(
+                Path.of("unused"), sync, 1 << 10, foldsCase, acceptLoss, retention, false),
+            minCheckpointBytes,
+            clock,
+            new Random(seed),
+            List.of());
+    store.tables().links().searchTexts().keepIn(TemporaryFile.defaultDirectory());
+    return store;
   }
 
   /** Returns all links, newest first. The scan runs on the calling thread. */

@@ -7,7 +7,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +25,9 @@ class TextSearchTest {
         MemorySegment segment = arena.allocate(bytes.length + 8L, 8).asSlice(random.nextInt(8));
         segment = segment.asSlice(0, bytes.length);
         MemorySegment.copy(bytes, 0, segment, ValueLayout.JAVA_BYTE, 0, bytes.length);
-        String range = lower(bytes).substring(from, to);
-        int plain = range.indexOf(lower(text.getBytes(StandardCharsets.UTF_8)));
-        assertThat(new TextSearch(text).find(segment, from, to))
+        String range = latin1(bytes).substring(from, to);
+        int plain = range.indexOf(latin1(text.getBytes(StandardCharsets.UTF_8)));
+        assertThat(TextSearch.of(text).find(segment, from, to))
             .as("%s in %s", text, range)
             .isEqualTo(plain < 0 ? TextSearch.NOT_FOUND : from + plain);
       }
@@ -37,13 +36,13 @@ class TextSearchTest {
 
   @Test
   void aTextIsFoundAtEachOffsetOfALongRangeAndNowhereElse() {
-    String text = "Needle/7".toLowerCase(Locale.ROOT);
-    TextSearch search = new TextSearch(text);
+    String text = "needle/7";
+    TextSearch search = TextSearch.of(text);
     byte[] bytes = new byte[300];
     MemorySegment segment = MemorySegment.ofArray(bytes);
     for (int at = 0; at + text.length() <= bytes.length; at++) {
       java.util.Arrays.fill(bytes, (byte) 'e');
-      System.arraycopy("nEEdLe/7".getBytes(StandardCharsets.UTF_8), 0, bytes, at, text.length());
+      System.arraycopy(text.getBytes(StandardCharsets.UTF_8), 0, bytes, at, text.length());
       assertThat(search.find(segment, 0, bytes.length)).isEqualTo(at);
       assertThat(search.find(segment, at, at + text.length())).isEqualTo(at);
       assertThat(search.find(segment, at + 1, bytes.length)).isEqualTo(TextSearch.NOT_FOUND);
@@ -70,12 +69,11 @@ class TextSearchTest {
       String text = near[random.nextInt(4)].substring(random.nextInt(3));
       String all = letters.toString();
       MemorySegment segment = MemorySegment.ofArray(all.getBytes(StandardCharsets.UTF_8));
-      TextSearch search = new TextSearch(asciiLower(text));
-      String lower = asciiLower(all);
+      TextSearch search = TextSearch.of(text);
       int plain = -1;
       long found = -1;
       do {
-        plain = lower.indexOf(asciiLower(text), plain + 1);
+        plain = all.indexOf(text, plain + 1);
         found = search.find(segment, found + 1, segment.byteSize());
         assertThat(found).isEqualTo(plain);
       } while (plain >= 0);
@@ -92,7 +90,7 @@ class TextSearchTest {
     String text = "xq" + "a".repeat(40);
     String near = ("xq" + "a".repeat(38) + "b").repeat(60);
     MemorySegment segment = MemorySegment.ofArray(near.getBytes(StandardCharsets.UTF_8));
-    TextSearch search = new TextSearch(text);
+    TextSearch search = TextSearch.of(text);
     assertThat(search.find(segment, 0, segment.byteSize())).isEqualTo(TextSearch.NOT_FOUND);
   }
 
@@ -100,19 +98,11 @@ class TextSearchTest {
   void neverReadsBeyondTheRange() {
     MemorySegment segment = MemorySegment.ofArray(new byte[100]);
     for (int length = 1; length < 100; length++) {
-      TextSearch search = new TextSearch("x".repeat(length));
+      TextSearch search = TextSearch.of("x".repeat(length));
       for (int from = 0; from <= 100; from++) {
         assertThat(search.find(segment, from, 100)).isEqualTo(TextSearch.NOT_FOUND);
       }
     }
-  }
-
-  @Test
-  void nonAsciiBytesMatchOnlyThemselves() {
-    MemorySegment segment =
-        MemorySegment.ofArray("caf\u00c9 CAF\u00e9".getBytes(StandardCharsets.UTF_8));
-    assertThat(new TextSearch("caf\u00e9").find(segment, 0, segment.byteSize())).isEqualTo(6);
-    assertThat(new TextSearch("caf\u00c9").find(segment, 0, segment.byteSize())).isZero();
   }
 
   /**
@@ -137,19 +127,10 @@ class TextSearchTest {
       boolean copied = at + i < bytes.length && bytes[at + i] >= 0;
       text.append(copied ? (char) bytes[at + i] : "ab@`\u00e9".charAt(random.nextInt(5)));
     }
-    return asciiLower(text.toString());
+    return text.toString();
   }
 
-  private static String lower(byte[] bytes) {
-    return asciiLower(new String(bytes, StandardCharsets.ISO_8859_1));
-  }
-
-  private static String asciiLower(String text) {
-    StringBuilder lower = new StringBuilder(text);
-    for (int i = 0; i < lower.length(); i++) {
-      char c = lower.charAt(i);
-      lower.setCharAt(i, c < 0x80 ? Character.toLowerCase(c) : c);
-    }
-    return lower.toString();
+  private static String latin1(byte[] bytes) {
+    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -16,9 +17,12 @@ import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.TagName;
+import gotourl.link.TargetHostFilter;
+import gotourl.link.TextFilter;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
+import gotourl.link.url.TargetHost;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.LinkIndexCheck;
 import gotourl.store.embedded.Retention;
@@ -64,9 +68,12 @@ class LinkIndexTest {
   @Test
   @Tag("slow")
   void theIndexAgreesWithTheLinksAfterEveryChange() throws Exception {
+    for (int i = 0; i < CODES; i++) {
+      save(store.add(key("k" + i), content())); // Only a block with many links has a search text.
+    }
     for (int step = 0; step < Seed.rounds(600, 20_000); step++) {
       change();
-      LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL, filter(), filter()));
+      LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL, filter(), filter(), some.search()));
     }
   }
 
@@ -291,6 +298,10 @@ class LinkIndexTest {
         content
             .metadata()
             .withArchived(random.nextInt(4) == 0)
+            .withExternalId(
+                random.nextBoolean()
+                    ? ""
+                    : pick(List.of("shop:", "Shöp:1:", "shops")) + random.nextInt())
             .withImportedVisits(
                 random.nextBoolean() ? 0 : random.nextLong() >>> (1 + random.nextInt(63)));
     return content
@@ -320,7 +331,13 @@ class LinkIndexTest {
     Instant time = Instant.ofEpochMilli(random.nextLong(LinkSettings.MAX_TIME.toEpochMilli()));
     LinkState[] states = LinkState.values();
     LinkStates now = new LinkStates(time, number -> (int) (number % 4) << 28);
-    return switch (random.nextInt(15)) {
+    return switch (random.nextInt(18)) {
+      case 15 ->
+          new TargetHostFilter(new TargetHost(pick(List.of("example.org", "example.com", "t"))));
+      case 16 -> new ExternalId.Prefix(pick(List.of("shop", "shop:", "Shöp:1")));
+      case 17 ->
+          ((TextFilter) some.search().conditions().getFirst())
+              .withOtherCodes(LinkFilter.of(new LinkFilter.OfDomain(pick(domains).number())));
       case 0 -> new LinkFilter.Archived(random.nextBoolean());
       case 1 -> new LinkFilter.MarkedPrivate();
       case 2 -> new LinkFilter.Shareable();

@@ -18,15 +18,10 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.url.PercentEncoding;
 import gotourl.link.url.UrlTemplate;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.record.AccentSearch;
 import gotourl.support.Listings;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
-import java.io.ByteArrayOutputStream;
-import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +29,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class TextPatternsTest {
+class TextConditionsTest {
 
   /**
    * Groups of characters that are hard to compare. They have several lower-case forms, change their
@@ -54,29 +49,8 @@ class TextPatternsTest {
           "e%2F%cc%81\u0301\u00e9",
           "a/.%'\"<{}`^?&=+ \u00e9%C3%A9%20");
 
-  private final Random random = new Random(Seed.next("TextPatternsTest"));
+  private final Random random = new Random(Seed.next("TextConditionsTest"));
 
-  /** The byte search is a prefilter, so it must never reject a link that matches after decoding. */
-  @Test
-  @Tag("slow")
-  void eachLinkThatMatchesHasOneOfThePatternsInItsFrame() {
-    int matches = 0;
-    for (int round = 0; round < Seed.rounds(20_000, 3_000_000); round++) {
-      String letters = someLetters();
-      String stored = text(letters, 1 + random.nextInt(8));
-      Link link = new Link(1, 1, key("abc"), content(stored), Instant.EPOCH, Instant.EPOCH);
-      TextFilter filter = filter(asSomeoneTypesIt(letters, stored));
-      if (filter.isMetBy(link)) {
-        matches++;
-        assertThat(isFound(filter, frame(link)))
-            .as("%s in %s", escaped(filter.toString()), escaped(stored))
-            .isTrue();
-      }
-    }
-    assertThat(matches).isGreaterThan(Seed.rounds(20_000, 3_000_000) / 4);
-  }
-
-  /** Covers the index's flag for accents, and both adjacent and isolated frames. */
   @Test
   @Tag("slow")
   void aStoreFindsTheSameLinksAsTheFilter() throws Exception {
@@ -124,50 +98,6 @@ class TextPatternsTest {
           var _ = store.move(code, LinkStore.ANY_VERSION, key("m" + i), content(""), true);
           store.saveOnce();
         }
-      }
-    }
-  }
-
-  /**
-   * If the byte patterns matched ordinary links too, a search would have to decode nearly every
-   * link.
-   */
-  @Test
-  void ordinaryTextsRuleOutOrdinaryLinks() {
-    for (String text :
-        List.of(
-            "docs",
-            "wiki",
-            "istanbul",
-            "\u00fcber",
-            "\u043d\u043e\u0432\u043e\u0441\u0442\u0438",
-            "\ud55c\uad6d\uc5b4",
-            "\u4ea7\u54c1",
-            "ti\u1ebfng vi\u1ec7t",
-            "some path",
-            "https://m\u00fcnchen.example/",
-            "/docs/")) {
-      for (String title :
-          List.of(
-              "\u00dcbung macht den Meister",
-              "\u041d\u043e\u0432\u044b\u0439 \u0433\u043e\u0434",
-              "\ud55c\uc790 \uad6d\ubb3c",
-              "\u4ea7\u4e1a",
-              "ti\u1ebfng Anh",
-              "Wikinger")) {
-        Link link =
-            new Link(
-                1,
-                1,
-                key("abc"),
-                LinkContent.to("https://example.com/path")
-                    .withMetadata(new LinkMetadata(title, "")),
-                Instant.EPOCH,
-                Instant.EPOCH);
-        TextFilter filter = filter(text);
-        assertThat(isFound(filter, frame(link)))
-            .as("%s in %s", text, title)
-            .isEqualTo(filter.isMetBy(link));
       }
     }
   }
@@ -244,44 +174,6 @@ class TextPatternsTest {
               LinkSettings.NONE.withTemplate(Optional.of(new UrlTemplate(path + "/{1}"))));
       default -> LinkContent.to("https://t/?" + PercentEncoding.QUERY.encode(text));
     };
-  }
-
-  /** Returns a simplified frame: the link's texts, each preceded by a length byte. */
-  private static byte[] frame(Link link) {
-    ByteArrayOutputStream frame = new ByteArrayOutputStream();
-    for (String text :
-        List.of(
-            link.key().code(),
-            link.metadata().title(),
-            link.metadata().note(),
-            link.settings().template().map(UrlTemplate::text).orElse(""),
-            link.target())) {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      frame.write(bytes.length);
-      frame.writeBytes(bytes);
-    }
-    return frame.toByteArray();
-  }
-
-  private static boolean isFound(TextFilter filter, byte[] frame) {
-    MemorySegment bytes = MemorySegment.ofArray(frame);
-    return filter.alternatives().stream()
-        .anyMatch(terms ->
-            terms.stream()
-                .allMatch(term ->
-                    isFound(TextPatterns.of(term, false), bytes)
-                        || new AccentSearch(term.unaccented()).isIn(bytes, 0, frame.length)));
-  }
-
-  private static boolean isFound(TextPatterns patterns, MemorySegment bytes) {
-    TextSearch needed = patterns.needed();
-    return (needed == null || isFound(needed, bytes))
-        && (patterns.any().isEmpty()
-            || patterns.any().stream().anyMatch(any -> isFound(any, bytes)));
-  }
-
-  private static boolean isFound(TextSearch search, MemorySegment frame) {
-    return search.find(frame, 0, frame.byteSize()) != TextSearch.NOT_FOUND;
   }
 
   private static TextFilter filter(String text) {

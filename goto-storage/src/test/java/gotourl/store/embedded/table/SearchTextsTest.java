@@ -1,0 +1,144 @@
+package gotourl.store.embedded.table;
+
+import static gotourl.support.Keys.key;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore;
+import gotourl.link.ListRequest;
+import gotourl.link.TextFilter;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.embedded.Retention;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.support.SimDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads the unlinked file of the search text through {@code /proc}. */
+@EnabledOnOs(OS.LINUX)
+class SearchTextsTest {
+  private static final int LINKS = 100;
+
+  private @TempDir Path directory;
+  private EmbeddedStore store;
+
+  @BeforeEach
+  void open() throws Exception {
+    store =
+        SimStore.open(
+            new SimDisk(1), 1 << 14, new SimStore.TestClock(), new Retention(Duration.ZERO, 0));
+    store.tables().links().searchTexts().keepIn(directory);
+    for (int i = 0; i < LINKS; i++) {
+      save(store.add(key("k" + i), "https://example.org/Secret-" + i + "-page"));
+    }
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void theFileExistsOnlyFromTheFirstSearchUntilTheStop() throws Exception {
+    assertThat(file()).isEmpty();
+
+    assertThat(count("secret")).isEqualTo(LINKS);
+    assertThat(text()).contains("secret-7-page");
+    assertThat(directory).isEmptyDirectory();
+
+    store.close();
+    assertThat(file()).isEmpty();
+  }
+
+  @Test
+  void aCompletedPurgeHasErasedTheText() throws Exception {
+    count("secret");
+
+    save(store.purge(key("k7")));
+    for (int i = 0; i < 100 && store.maintenance().isPurging(); i++) {
+      store.maintenance().maintainOnce();
+      store.saveOnce();
+    }
+
+    assertThat(store.maintenance().isPurging()).isFalse();
+    assertThat(text()).doesNotContain("secret-7-page");
+    assertThat(count("secret")).isEqualTo(LINKS - 1);
+  }
+
+  @Test
+  void aBlockThatShrinksOrMovesLeavesNoOldText() throws Exception {
+    count("secret");
+
+    save(store.remove(key("k99"), LinkStore.ANY_VERSION));
+    assertThat(count("secret")).isEqualTo(LINKS - 1);
+    assertThat(text()).doesNotContain("secret-99-page");
+
+    save(
+        store.replace(
+            key("k7"), LinkStore.ANY_VERSION, "https://example.org/" + "x".repeat(3_000)));
+    assertThat(count("xxx")).isOne();
+    assertThat(text()).doesNotContain("secret-7-page");
+  }
+
+  @Test
+  void aDamagedFileIsBuiltAgain() throws Exception {
+    count("secret");
+    byte[] damaged = text().replace("secret", "public").getBytes(ISO_8859_1);
+
+    Files.write(file().orElseThrow(), damaged, StandardOpenOption.WRITE);
+    assertThat(count("secret")).isEqualTo(LINKS);
+
+    Files.write(file().orElseThrow(), new byte[0]);
+    assertThat(count("secret")).isEqualTo(LINKS);
+    assertThat(text()).contains("secret-7-page");
+  }
+
+  @Test
+  void aSearchWorksWithoutAPlaceForTheFile() {
+    store.tables().links().searchTexts().keepIn(directory.resolve("missing"));
+
+    assertThat(count("secret-7")).isEqualTo(11);
+  }
+
+  private long count(String words) {
+    LinkFilter filter = LinkFilter.of(((TextFilter.Valid) TextFilter.parse(words)).text());
+    return SimStore.page(store, ListRequest.count(filter)).total().orElseThrow().links();
+  }
+
+  private String text() throws IOException {
+    return Files.readString(file().orElseThrow(), ISO_8859_1);
+  }
+
+  private Optional<Path> file() throws IOException {
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+      return descriptors.filter(this::isInDirectory).findAny();
+    }
+  }
+
+  private boolean isInDirectory(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).startsWith(directory.toRealPath());
+    } catch (IOException closedMeanwhile) {
+      return false;
+    }
+  }
+
+  private void save(CompletionStage<?> write) {
+    while (!write.toCompletableFuture().isDone()) {
+      store.saveOnce();
+    }
+  }
+}
