@@ -13,6 +13,7 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.server.AdminApiKey;
 import gotourl.server.ServerAssembly;
+import gotourl.server.ServerFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -168,7 +169,7 @@ final class AotTraining {
       beginTlsHandshake(terminal);
     }
     Thread server = Thread.ofPlatform().daemon().start(() -> Main.run(terminal, Map.of(), words));
-    awaitListening(server);
+    awaitServerFile(server);
     follow(keys);
     visitOverHttp2(keys.getFirst());
     for (String request : UNUSUAL_REQUESTS) {
@@ -204,16 +205,23 @@ final class AotTraining {
     }
   }
 
-  /** Runs the commands in this process, so that the cache contains their classes. */
+  /**
+   * Runs the commands in this process, so that the cache contains their classes. They find the
+   * server both by its URL and through its data directory. Reading {@link ServerFile} releases its
+   * lock, which is harmless here because no other process looks for this server.
+   */
   private void runCommands() throws CommandException, IOException {
-    Map<String, String> environment =
+    Map<String, String> remote =
         Map.of(
             Setting.SERVER.environmentName(),
             "http://127.0.0.1:" + address.getPort(),
             Setting.SECRET.fileEnvironmentName(),
             directory.resolve(AdminApiKey.FILE).toString());
+    runCommand(remote, "list");
+    runCommand(Map.of(), "list", "-file", directory.toString());
+    Map<String, String> local = Map.of(Setting.FILE.environmentName(), directory.toString());
     for (List<String> command : COMMANDS) {
-      runCommand(environment, command.toArray(String[]::new));
+      runCommand(local, command.toArray(String[]::new));
     }
     Path file = Files.writeString(directory.resolve("links.csv"), "code,url\ndocs," + TARGET);
     Path imported = directory.resolve("imported");
@@ -229,13 +237,13 @@ final class AotTraining {
     }
   }
 
-  private void awaitListening(Thread server) throws CommandException, InterruptedException {
+  /** Waits for the file that the server writes once it is listening. */
+  private void awaitServerFile(Thread server) throws CommandException, InterruptedException {
     while (server.isAlive()) {
-      try (Socket _ = connect()) {
+      if (Files.exists(directory.resolve(ServerFile.NAME))) {
         return;
-      } catch (IOException e) {
-        Thread.sleep(RETRY_DELAY);
       }
+      Thread.sleep(RETRY_DELAY);
     }
     throw new CommandException("the server failed to restart");
   }

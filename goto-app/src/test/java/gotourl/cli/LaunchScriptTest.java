@@ -238,6 +238,25 @@ class LaunchScriptTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "add example.org, true",
+    "-file x stats docs, true",
+    "add -, false",
+    "edit - -title x, false",
+    "list, false",
+    "apply links.yaml, false",
+    "import add, false",
+    "-name stats, false"
+  })
+  void onlyShortCommandsRunWithoutTheOptimizingCompiler(String words, boolean isShort)
+      throws Exception {
+    try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, words.split(" ", -1))) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst().contains("TieredStopAtLevel=1")).isEqualTo(isShort);
+    }
+  }
+
   @Test
   void aBuiltTreeIsNotBuiltAgain() throws Exception {
     run(jdk("right", "25"), dir);
