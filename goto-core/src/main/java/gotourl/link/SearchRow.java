@@ -25,6 +25,13 @@ public interface SearchRow {
   /** Returns the tags in any order. */
   List<TagName> tags();
 
+  /** Adds an amount to the sum of each tag. Returns false if the link has no tags. */
+  default boolean tryAddTo(TagSums sums, long amount) {
+    List<TagName> tags = tags();
+    tags.forEach(tag -> sums.add(tag, amount));
+    return !tags.isEmpty();
+  }
+
   /**
    * Returns a text, which is empty if the link has just been deleted. No index has the texts, so
    * this takes ten times as long as the other methods.

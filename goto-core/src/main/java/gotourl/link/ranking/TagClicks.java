@@ -22,14 +22,14 @@ import gotourl.link.LinkFilter;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.SearchRow;
 import gotourl.link.TagName;
-import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
+import gotourl.link.TagSums;
+import gotourl.link.TagSums.Total;
 import gotourl.link.Tags;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.LinkWalk;
 import java.util.HashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
   /** The maximum number of tags in a cluster's breakdown, where each tag takes a database query. */
   static final int MAX_GROUPS = 500;
 
-  /** The number of clicked links whose tags are read together. They take about 1 MB. */
+  /** The number of clicked links whose tags are read together. They take at most 1.5 MB. */
   private static final int BATCH_LINKS = 1 << 14;
 
   /** Looking up one link takes as long as passing over this many rows of an index. */
@@ -112,40 +112,53 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
         .toList();
   }
 
-  /** The clicks per tag. With {@link TagStore#MAX_TAGS} tags, they take less than 5 MB. */
+  /**
+   * The clicks per tag. Links may arrive in any order, but only those in ascending order can be
+   * matched with the rows of an index. The others are looked up.
+   */
   private final class Counts implements ClickStore.LinkCounter {
 
-    private final Map<TagName, Long> byTag = new HashMap<>();
-    private final Map<Long, Long> unread = new HashMap<>();
+    private final TagSums byTag = new TagSums();
+
+    /** The batch of links whose tags have not been read yet. */
+    private final long[] links = new long[BATCH_LINKS];
+
+    /** The clicks of each link in the batch, or 0 once they have been added to its tags. */
+    private final long[] unread = new long[BATCH_LINKS];
+
+    private int size;
+
+    /** The first position in the batch that the rows have not passed yet. */
+    private int next;
+
+    private long untagged;
 
     @Override
     public void add(long link, long clicks) {
       if (Orphan.isOrphan(link)) {
-        add(NO_TAG, clicks);
+        untagged += clicks;
         return;
       }
-      unread.merge(link, clicks, Long::sum);
-      if (unread.size() == BATCH_LINKS) {
+      links[size] = link;
+      unread[size++] = clicks;
+      if (size == BATCH_LINKS) {
         readLinks();
       }
     }
 
+    void add(TagName tag, long clicks) {
+      byTag.add(tag, clicks);
+    }
+
     private void readLinks() {
-      LongSummaryStatistics range =
-          unread.keySet().stream().mapToLong(Long::longValue).summaryStatistics();
-      if (!unread.isEmpty()
+      if (size > 0
           && !totals.clicks().hasGroups()
-          && range.getMax() - range.getMin() < range.getCount() * ROWS_PER_LOOKUP) {
-        readRows(range.getMin(), range.getMax());
+          && links[size - 1] - links[0] < (long) size * ROWS_PER_LOOKUP) {
+        readRows(links[0], links[size - 1]);
       }
-      totals
-          .links()
-          .findAll(unread.keySet().stream())
-          .forEach(found -> {
-            long clicks = unread.getOrDefault(found.number(), 0L);
-            add(found.link().map(link -> tags(link).names()).orElse(List.of()), clicks);
-          });
-      unread.clear();
+      lookUpUnread();
+      size = 0;
+      next = 0;
     }
 
     /**
@@ -154,27 +167,49 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     private void readRows(long first, long last) {
       SearchRow.Visitor visitor =
           row -> {
-            Long clicks = unread.remove(row.number());
-            if (clicks != null) {
-              add(row.tags(), clicks);
+            long number = row.number();
+            long clicks = take(number);
+            if (clicks > 0 && !row.tryAddTo(byTag, clicks)) {
+              untagged += clicks;
             }
-            return row.number() < last;
+            return number < last;
           };
       LinkWalk walk =
           accessible.walk(LinkFilter.ALL, visitor).from(new Cursor(Order.OLDEST, first));
       var _ = walk.forEach(() -> walk.position().orElseThrow().number() > last, _ -> {});
     }
 
-    private void add(List<TagName> tags, long clicks) {
-      for (TagName tag : tags.isEmpty() ? List.of(NO_TAG) : tags) {
-        add(tag, clicks);
+    /** Advances to a link, and removes and returns its clicks. Returns 0 if it is not ahead. */
+    private long take(long link) {
+      while (next < size && links[next] < link) {
+        next++;
       }
+      if (next == size || links[next] != link) {
+        return 0;
+      }
+      long clicks = unread[next];
+      unread[next++] = 0;
+      return clicks;
     }
 
-    void add(TagName tag, long clicks) {
-      if (clicks > 0) {
-        byTag.merge(tag, clicks, Long::sum);
+    private void lookUpUnread() {
+      Map<Long, Long> rest = new HashMap<>();
+      for (int i = 0; i < size; i++) {
+        if (unread[i] > 0) {
+          rest.merge(links[i], unread[i], Long::sum);
+        }
       }
+      totals
+          .links()
+          .findAll(rest.keySet().stream())
+          .forEach(found -> {
+            long clicks = rest.getOrDefault(found.number(), 0L);
+            List<TagName> tags = found.link().map(link -> tags(link).names()).orElse(List.of());
+            tags.forEach(tag -> add(tag, clicks));
+            if (tags.isEmpty()) {
+              untagged += clicks;
+            }
+          });
     }
 
     /** A previous code counts for its link's tags. The tags of a hidden link are not shown. */
@@ -185,15 +220,15 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
 
     Breakdown breakdown(int top) {
       readLinks();
+      add(NO_TAG, untagged);
+      List<Total> rows = byTag.totals();
       List<Value> values =
-          byTag.entrySet().stream()
-              .sorted(
-                  comparingLong((Map.Entry<TagName, Long> row) -> -row.getValue())
-                      .thenComparing(Map.Entry::getKey, TagName.ORDER))
+          rows.stream()
+              .sorted(comparingLong(Total::sum).reversed().thenComparing(Total::tag, TagName.ORDER))
               .limit(top)
-              .map(row -> new Value(row.getKey().text(), row.getValue()))
+              .map(row -> new Value(row.tag().text(), row.sum()))
               .toList();
-      long all = byTag.values().stream().mapToLong(Long::longValue).sum();
+      long all = rows.stream().mapToLong(Total::sum).sum();
       return new Breakdown(values, all - values.stream().mapToLong(Value::clicks).sum());
     }
   }

@@ -10,6 +10,7 @@ import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.LinkCounter;
 import gotourl.click.Dimension;
+import gotourl.click.Interval;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
@@ -18,17 +19,21 @@ import gotourl.support.Seed;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the click counts per link, from which the embedded store computes the breakdown by tag. */
 class CountByLinkTest {
@@ -47,12 +52,12 @@ class CountByLinkTest {
 
   private static final class Counts implements LinkCounter {
     final Map<Long, Long> byLink = new HashMap<>();
-    int parts;
+    final List<Long> order = new ArrayList<>();
 
     @Override
     public void add(long link, long clicks) {
       byLink.merge(link, clicks, Long::sum);
-      parts++;
+      order.add(link);
     }
   }
 
@@ -90,7 +95,9 @@ class CountByLinkTest {
   @Test
   void theCountsAreExactWithAnyBudget() {
     LinkNumbers even = LinkNumbers.of(LongStream.range(0, 20_000).map(n -> 2 * n).toArray());
-    for (Links links : List.of(Links.All.ALL, even, LinkNumbers.of(7), Orphan.ofDomains(0))) {
+    LinkNumbers mixed = LinkNumbers.of(Orphan.UNKNOWN.number(0), 0, 124, 125, LINKS - 1);
+    for (Links links :
+        List.of(Links.All.ALL, even, LinkNumbers.of(7), Orphan.ofDomains(0), mixed)) {
       ClickFilter all = ClickFilter.of(links);
       ClickFilter some =
           all.by(Audience.PEOPLE)
@@ -99,7 +106,7 @@ class CountByLinkTest {
       for (ClickFilter filter : List.of(all, some)) {
         Map<Long, Long> expected =
             clicks.stream().filter(filter::has).collect(groupingBy(Click::link, counting()));
-        for (long bytes : new long[] {1, 1_000, 1 << 20}) {
+        for (long bytes : new long[] {1, 100, 1_000, 1 << 20}) {
           assertThat(count(filter, bytes).byLink).isEqualTo(expected);
         }
       }
@@ -107,8 +114,35 @@ class CountByLinkTest {
   }
 
   @Test
-  void eachLinkArrivesOnceIfAllFitInTheBudget() {
-    Counts counts = count(ClickFilter.ALL, 1 << 20);
-    assertThat(counts.parts).isEqualTo(counts.byLink.size());
+  void allPeriodsAreCountedTogether() {
+    Instant from = FIRST.plusSeconds(3_601);
+    Instant until = FIRST.plus(Duration.ofDays(4)).plusSeconds(30);
+    Periods days = Periods.of(Interval.DAY, ZoneOffset.UTC, from, until);
+    QueryBudget budget = new QueryBudget(1_000, () -> false);
+    assertThat(store.countByLink(ClickFilter.ALL, days, Counts::new, budget).byLink)
+        .isEqualTo(
+            clicks.stream()
+                .filter(ClickFilter.ALL.between(from, until)::has)
+                .collect(groupingBy(Click::link, counting())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 100, 1_000, 1 << 20})
+  void eachLinkArrivesOnceAndInOrder(long bytes) {
+    assertThat(count(ClickFilter.ALL, bytes).order).isNotEmpty().isSorted().doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rangesWithoutClicksAreSkipped(boolean isStored) throws IOException {
+    long far = 1_000_000;
+    assertThat(store.intake().addAll(List.of(Click.withoutDetails(far, FIRST)))).isTrue();
+    if (isStored) {
+      store.merge();
+    }
+    AtomicInteger blockScans = new AtomicInteger();
+    QueryBudget budget = new QueryBudget(1_000, () -> blockScans.incrementAndGet() > 100);
+    assertThat(store.countByLink(ClickFilter.ALL, WHOLE, Counts::new, budget).byLink)
+        .containsEntry(far, 1L);
   }
 }

@@ -82,6 +82,16 @@ class ClusterTagClicksTest {
   }
 
   @Test
+  void severalLinksAreCountedForTheirOwnTags() throws IOException {
+    for (int i = 0; i < 3; i++) {
+      cluster.record(Click.withoutDetails(6, TIME));
+    }
+    cluster.clicks().share();
+    assertThat(rows(LinkNumbers.of(3, 4, 5, 6)))
+        .containsExactly(new Value("News", 6), new Value("", 1));
+  }
+
+  @Test
   void moreThan500TagsNeedTheLinksOwnClicks() {
     for (int i = 0; i < 500; i++) {
       var _ = store.tags().create(TagName.ofStored("t" + i));

@@ -102,10 +102,17 @@ public final class ClickScan {
    * is ignored.
    */
   public static void scan(ClickBlock block, ClickFilter filter, Periods periods, Visitor visitor) {
-    if (overlaps(block, periods)) {
+    scan(block, 0, block.rows(), filter, periods, visitor);
+  }
+
+  /** Scans only the rows from {@code first} (inclusive) to {@code end} (exclusive). */
+  static void scan(
+      ClickBlock block, int first, int end, ClickFilter filter, Periods periods, Visitor visitor) {
+    if (first < end && overlaps(block, periods)) {
       Buffers buffers = Objects.requireNonNullElseGet(SPARE.getAndSet(null), Buffers::new);
       ClickScan scan = new ClickScan(block, filter, periods, visitor, buffers);
-      block.ranges(filter.links(), scan::range);
+      block.ranges(
+          filter.links(), (from, until) -> scan.range(Math.max(from, first), Math.min(until, end)));
       SPARE.set(buffers);
     }
   }

@@ -2,12 +2,15 @@ package gotourl.store.embedded.search;
 
 import gotourl.link.SearchRow;
 import gotourl.link.TagName;
+import gotourl.link.TagSums;
 import gotourl.store.embedded.table.IndexBlock;
 import gotourl.store.embedded.table.IndexBlock.Column;
 import gotourl.store.embedded.table.IndexBlock.ListColumn;
 import gotourl.store.embedded.table.LinkSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A row of an {@link IndexBlock}. One instance moves through all rows of a block. */
 final class IndexedRow implements SearchRow {
@@ -15,11 +18,13 @@ final class IndexedRow implements SearchRow {
 
   private final IndexBlock block;
   private final LinkSource source;
+  private final IntFunction<@Nullable TagName> tagNames;
   private int row;
 
   IndexedRow(IndexBlock block, LinkSource source) {
     this.block = block;
     this.source = source;
+    this.tagNames = source.tags()::name;
   }
 
   IndexedRow at(int other) {
@@ -57,12 +62,22 @@ final class IndexedRow implements SearchRow {
     int count = (int) block.lengths(ListColumn.TAGS).get(row);
     List<TagName> names = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      TagName name = source.tags().name((int) block.get(ListColumn.TAGS, row, i));
+      TagName name = tagNames.apply((int) block.get(ListColumn.TAGS, row, i));
       if (name != null) {
         names.add(name);
       }
     }
     return names;
+  }
+
+  @Override
+  public boolean tryAddTo(TagSums sums, long amount) {
+    int count = (int) block.lengths(ListColumn.TAGS).get(row);
+    boolean hasTags = false;
+    for (int i = 0; i < count; i++) {
+      hasTags |= sums.tryAdd((int) block.get(ListColumn.TAGS, row, i), tagNames, amount);
+    }
+    return hasTags;
   }
 
   @Override
