@@ -347,6 +347,14 @@ public final class Api {
         .isPresent();
   }
 
+  /** Returns whether the route allows a compressed response to this request. */
+  public static boolean isCompressible(ApiRequest call) {
+    return match(call.segments())
+        .route(call.method())
+        .filter(row -> row.route().isCompressible(call))
+        .isPresent();
+  }
+
   /** Returns the query parameters of a route, which must exist. */
   public static List<RequestField> queryParameters(String method, List<String> segments) {
     return match(segments).route(method).orElseThrow().route().queryParameters();

@@ -104,6 +104,7 @@ public final class ClickApi {
           .query(ClickParameter.OF_STATISTICS)
           .returns(200, "Statistics")
           .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.BUSY, Problem.NOT_SUPPORTED)
+          .compressible()
           .handler((api, call) -> api.clicks.statistics(call));
       route("GET", "/stats/live", "followClicks", "Stream click totals as server-sent events")
           .describe(
@@ -143,6 +144,7 @@ public final class ClickApi {
           .query(ClickParameter.OF_LIST)
           .returns(200, pageOrFile, CONTENT_DISPOSITION)
           .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.BUSY, Problem.NOT_SUPPORTED)
+          .compressible()
           .streamsIf((_, accept) -> ClickFile.accepted(accept).isPresent())
           .streams(Streaming.FILE, (api, call, stream) -> api.clicks.writeFile(call, stream))
           .handler((api, call) -> api.clicks.list(call));
@@ -171,6 +173,7 @@ public final class ClickApi {
       job("/clicks/job", "runClicksJob", "List or download clicks in a job", "page, complete")
           .query(ClickParameter.OF_LIST)
           .query(ClickParameter.FORMAT)
+          .compressible()
           .streams(
               Streaming.FILE,
               (api, call, stream) -> api.reports.run(call, stream, api.reports.clickLog(call)))

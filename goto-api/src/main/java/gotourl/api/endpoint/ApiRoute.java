@@ -3,6 +3,7 @@ package gotourl.api.endpoint;
 import gotourl.access.Scope;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +120,7 @@ public final class ApiRoute<F> {
   private @Nullable Streaming streaming;
   private @Nullable UploadHandler<F> streamHandler;
   private BiPredicate<String, String> streamCondition = (_, _) -> true;
+  private Predicate<ApiRequest> compressionCondition = _ -> false;
 
   ApiRoute(String method, String path, String id, Section section, String summary) {
     this.method = method;
@@ -265,6 +268,20 @@ public final class ApiRoute<F> {
     return this;
   }
 
+  /**
+   * Lets the server compress successful text responses. They must contain no credentials, because
+   * the compressed size reveals something about the content.
+   */
+  public ApiRoute<F> compressible() {
+    return compressibleUnless(_ -> false);
+  }
+
+  /** Allows compression, except for the requests whose responses contain credentials. */
+  public ApiRoute<F> compressibleUnless(Predicate<ApiRequest> isSensitive) {
+    this.compressionCondition = isSensitive.negate();
+    return this;
+  }
+
   /** Sets the handler of the requests that are not streamed, which include all HEAD requests. */
   public void handler(Handler<F> handler) {
     this.handler = handler;
@@ -306,6 +323,10 @@ public final class ApiRoute<F> {
     return streaming != null
         && method.equals(requestMethod)
         && streamCondition.test(contentType, accept);
+  }
+
+  public boolean isCompressible(ApiRequest request) {
+    return compressionCondition.test(request);
   }
 
   public void checkPath(F api, RoutedCall call) throws ApiException {

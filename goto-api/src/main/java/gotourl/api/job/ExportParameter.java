@@ -23,6 +23,15 @@ final class ExportParameter {
 
   private ExportParameter() {}
 
+  /** Returns whether a request asks for sensitive data. An invalid request counts as one. */
+  static boolean isSensitive(ApiRequest call) {
+    try {
+      return read(call).isSensitive();
+    } catch (ApiException _) {
+      return true;
+    }
+  }
+
   static ExportOptions read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<OptionParameter, String> texts = RequestField.texts(call, ALL, faults);

@@ -107,6 +107,7 @@ public final class JobApi {
           .query(ExportParameter.ALL)
           .returns(200, exportTypes.map(Content::file).toList(), CONTENT_DISPOSITION, LOCATION)
           .problems(Problem.FORBIDDEN)
+          .compressibleUnless(ExportParameter::isSensitive)
           .streams(Streaming.FILE, (api, call, stream) -> api.exports.run(call, stream))
           .handler((_, call) -> ExportResource.head(call));
     }
@@ -145,6 +146,7 @@ public final class JobApi {
           .describe(OWN_EXPORTS)
           .needs(READ)
           .returns(200, List.of(Content.rows("JobRow")))
+          .compressible()
           .streams(Streaming.FILE, (api, call, stream) -> api.jobs.report(call, stream))
           .handler((api, call) -> api.jobs.reportHead(call));
       route(

@@ -203,6 +203,7 @@ public final class LinkApi {
           .query(ListParameter.values())
           .returns(200, "LinkPage")
           .problems(Problem.BUSY)
+          .compressible()
           .handler((api, call) -> api.links.list(call));
       route("POST", "/links", "createLink", "Create a link")
           .describe(BulkCreation.ADVICE + " For any number of links, send NDJSON here. " + BULK)
@@ -452,6 +453,7 @@ public final class LinkApi {
           .body(Content.json("LinkSelection"))
           .returns(200, List.of(Content.file(ExportFormat.CSV.type())), CONTENT_DISPOSITION)
           .problems(Problem.REFUSED, Problem.TOO_LARGE)
+          .compressible()
           .streams(Streaming.FILE, (api, call, stream) -> api.csv.write(call, stream));
     }
 
@@ -562,6 +564,7 @@ public final class LinkApi {
               ListParameter.GROUP_CODES)
           .returns(200, "TagPage")
           .problems(Problem.BUSY)
+          .compressible()
           .handler((api, call) -> api.tags.list(call));
       route("PATCH", "/tags/{tag...}", "updateTag", "Rename a tag")
           .describe(

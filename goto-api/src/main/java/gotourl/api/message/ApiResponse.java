@@ -53,6 +53,13 @@ public record ApiResponse(int status, List<Field> fields, byte[] body) {
     return new ApiResponse(status, List.of(), NO_BODY);
   }
 
+  /** Returns whether the body is JSON, NDJSON or other text. */
+  public boolean isText() {
+    return fields.stream()
+        .filter(field -> field.name().equals("Content-Type"))
+        .anyMatch(type -> type.value().startsWith("text/") || type.value().endsWith("json"));
+  }
+
   public ApiResponse with(String name, String value) {
     List<Field> more = new ArrayList<>(fields);
     more.add(new Field(name, value));

@@ -7,6 +7,7 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.PasswordAttempts;
 import gotourl.api.message.Privilege;
+import gotourl.http.message.GzipStream;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import gotourl.link.redirect.SimulatedVisit;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * which time the request no longer changes.
  */
 sealed class ApiCall implements ApiRequest permits StreamedApiCall {
+
+  /** The size of the smallest body that is compressed. A smaller one fits into one packet. */
+  private static final int MIN_COMPRESSED_BYTES = 1024;
 
   private final Request request;
   private final ApiEndpoint endpoint;
@@ -142,7 +147,28 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
     whenAccessLost(this::cancel);
   }
 
+  /**
+   * Converts a response. Only errors are converted on the event loop, and they are not compressed.
+   * Compressing never blocks, so at most one virtual thread per processor has a compressor.
+   */
   Response reply(ApiResponse response) {
+    if (!isCompressible(response)) {
+      return convert(response);
+    }
+    ApiResponse varying = response.with("Vary", "Accept-Encoding");
+    if (!request.acceptsGzip() || response.body().length < MIN_COMPRESSED_BYTES) {
+      return convert(varying);
+    }
+    byte[] body = GzipStream.compress(response.body(), Deflater.BEST_SPEED);
+    return convert(new ApiResponse(varying.status(), varying.fields(), body))
+        .with("Content-Encoding", "gzip");
+  }
+
+  boolean isCompressible(ApiResponse response) {
+    return response.status() == 200 && response.isText() && endpoint.mayCompress(this);
+  }
+
+  private Response convert(ApiResponse response) {
     return ApiHandler.reply(endpoint.finish(this, response), request.basePath());
   }
 

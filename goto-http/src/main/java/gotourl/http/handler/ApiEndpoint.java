@@ -37,6 +37,11 @@ interface ApiEndpoint {
     return true;
   }
 
+  /** Returns whether a successful text response to this call may be compressed. */
+  default boolean mayCompress(ApiCall call) {
+    return false;
+  }
+
   HandlerResult.Now handle(ApiCall call);
 
   /** Handles a streamed call. Returns null if the response has already been streamed. */

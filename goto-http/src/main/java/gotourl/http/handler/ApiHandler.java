@@ -230,8 +230,7 @@ public final class ApiHandler {
         });
   }
 
-  private static void stream(
-      ApiEndpoint endpoint, StreamedApiCall call, StreamingExchange exchange) {
+  static void stream(ApiEndpoint endpoint, StreamedApiCall call, StreamingExchange exchange) {
     try {
       ApiResponse whole = endpoint.handleStreamed(call);
       if (whole == null) {
@@ -257,6 +256,8 @@ public final class ApiHandler {
       } else {
         exchange.answer(call.fail(Failures.FAILED));
       }
+    } finally {
+      call.free();
     }
   }
 

@@ -63,6 +63,29 @@ final class CrossSite {
   }
 
   /**
+   * Returns whether another site may have caused a request. This is stricter than {@link
+   * #mayUseSession}. A browser that omits Sec-Fetch-Site also omits Origin when it loads an image,
+   * and any page can hide the Referer, so the credentials that a browser adds by itself are suspect
+   * unless the request names a page of this server.
+   */
+  static boolean mayBeCrossSite(Request request, BaseUrl base) {
+    String site = request.header(SEC_FETCH_SITE);
+    if (!site.isEmpty()) {
+      return !site.equals(SAME_ORIGIN) && !site.equals(NONE);
+    }
+    String page = request.header(HttpHeaderNames.ORIGIN);
+    if (page.isEmpty()) {
+      page = request.header(HttpHeaderNames.REFERER);
+    }
+    if (page.isEmpty()) {
+      return !request.header(HttpHeaderNames.COOKIE).isEmpty() || request.user().isPresent();
+    }
+    int path = page.indexOf('/', "https://".length());
+    String origin = path < 0 ? page : page.substring(0, path);
+    return !isOurs(origin, request, base) || !isAsSecure(origin, request);
+  }
+
+  /**
    * Keeps a page loaded over plain HTTP, which may have been tampered with, from using an HTTPS
    * session.
    */

@@ -58,6 +58,15 @@ final class NativeEndpoint implements ApiEndpoint {
     return !Api.reportsErrorsInline(call);
   }
 
+  /**
+   * Refuses cross-site requests, because a page that can cause many requests could guess the
+   * content of a response from its compressed sizes (the BREACH attack).
+   */
+  @Override
+  public boolean mayCompress(ApiCall call) {
+    return Api.isCompressible(call) && !CrossSite.mayBeCrossSite(call.request(), api.base());
+  }
+
   @Override
   public HandlerResult.Now handle(ApiCall call) {
     HandlerResult.Now documentation = documentation(call.request());

@@ -4,6 +4,7 @@ import gotourl.api.Api;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Privilege;
 import gotourl.api.message.StreamingApiRequest;
+import gotourl.http.message.GzipStream;
 import gotourl.http.message.Request;
 import gotourl.http.message.Status;
 import gotourl.http.message.StreamingExchange;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class StreamedApiCall extends ApiCall implements StreamingApiRequest {
   private final StreamingExchange exchange;
   private final boolean isDownload;
   private @Nullable OutputStream answer;
+  private @Nullable GzipStream gzip;
 
   StreamedApiCall(
       Request request,
@@ -60,13 +63,17 @@ final class StreamedApiCall extends ApiCall implements StreamingApiRequest {
   }
 
   @Override
-  public OutputStream begin(ApiResponse head) {
-    OutputStream begun = exchange.begin(reply(head).streamed());
+  public OutputStream begin(ApiResponse head) throws IOException {
+    boolean isCompressed = isCompressible(head) && request().acceptsGzip();
+    OutputStream begun =
+        exchange.begin(
+            reply(isCompressed ? head.with("Content-Encoding", "gzip") : head).streamed());
     answer = begun;
     if (isDownload) {
       whenAccessLost(exchange::abort);
     }
-    return new Unended(begun);
+    gzip = isCompressed ? new GzipStream(begun, Deflater.BEST_SPEED) : null;
+    return new Unended(gzip == null ? begun : gzip);
   }
 
   /** Returns whether the response has started. Called on the thread that runs the API call. */
@@ -81,8 +88,18 @@ final class StreamedApiCall extends ApiCall implements StreamingApiRequest {
     if (isDownload) {
       requireAccess();
     }
+    if (gzip != null) {
+      gzip.finish();
+    }
     if (answer != null) {
       answer.close();
+    }
+  }
+
+  /** Frees the compressor. Must be called when the API call ends, on the thread that ran it. */
+  void free() {
+    if (gzip != null) {
+      gzip.free();
     }
   }
 

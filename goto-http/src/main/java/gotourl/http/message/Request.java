@@ -283,6 +283,10 @@ public final class Request implements HeaderLookup {
     return peer.user(this::header);
   }
 
+  public boolean acceptsGzip() {
+    return AcceptEncoding.allowsGzip(header(HttpHeaderNames.ACCEPT_ENCODING));
+  }
+
   public boolean prefersHtml() {
     return AcceptHeader.prefersHtml(header(HttpHeaderNames.ACCEPT));
   }

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 final class ResponseBodyStream extends OutputStream {
 
-  private static final int PART_BYTES = 16 * 1024;
+  static final int PART_BYTES = 16 * 1024;
 
   /** The limit on unsent bytes. It spans several chunks, so that writing overlaps with sending. */
   static final int MAX_UNSENT_BYTES = 256 * 1024;

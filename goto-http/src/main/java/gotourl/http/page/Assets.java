@@ -1,6 +1,7 @@
 package gotourl.http.page;
 
 import gotourl.crypto.Sha256;
+import gotourl.http.message.GzipStream;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;
@@ -8,15 +9,13 @@ import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /** Serves static files from a fixed in-memory map, so that no path can reach any other file. */
@@ -65,19 +64,17 @@ public final class Assets {
     /** Browsers revalidate files after an hour, so that a server upgrade takes effect soon. */
     public static final String CACHING = "public, max-age=3600";
 
-    private static final Pattern GZIP =
-        Pattern.compile("\\bgzip\\b(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))", Pattern.CASE_INSENSITIVE);
-
     public static Asset of(String name, String contentType, Header... fields) {
       return of(bytes(name), contentType, CACHING, fields);
     }
 
     public static Asset of(byte[] bytes, String contentType, String caching, Header... fields) {
       String hash = '"' + HexFormat.of().formatHex(Sha256.of(bytes), 0, 8) + '"';
+      byte[] compressed = GzipStream.compress(bytes, Deflater.DEFAULT_COMPRESSION);
       return new Asset(
           hash,
           tagged(whole(contentType, bytes, fields), hash, caching),
-          tagged(whole(contentType, gzip(bytes), fields), hash, caching)
+          tagged(whole(contentType, compressed, fields), hash, caching)
               .with("Content-Encoding", "gzip"),
           tagged(Response.empty(Status.NOT_MODIFIED), hash, caching));
     }
@@ -95,9 +92,7 @@ public final class Assets {
       if (known.contains(hash) || known.equals("*")) {
         return unchanged;
       }
-      return GZIP.matcher(request.header(HttpHeaderNames.ACCEPT_ENCODING)).find()
-          ? compressed
-          : whole;
+      return request.acceptsGzip() ? compressed : whole;
     }
 
     private static Response whole(String contentType, byte[] bytes, Header... fields) {
@@ -114,16 +109,6 @@ public final class Assets {
           .with("ETag", "W/" + hash)
           .with("Cache-Control", caching)
           .with("Vary", "Accept-Encoding");
-    }
-
-    private static byte[] gzip(byte[] bytes) {
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      try (GZIPOutputStream zip = new GZIPOutputStream(out)) {
-        zip.write(bytes);
-      } catch (IOException e) {
-        throw new UncheckedIOException("writing to a byte array failed", e);
-      }
-      return out.toByteArray();
     }
   }
 
