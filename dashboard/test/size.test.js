@@ -1,4 +1,4 @@
-// Checks the size of the first page load, and that the page preloads every script that it needs.
+// Checks the size of the first page load, and that the page preloads the session and every script that it needs.
 
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
@@ -29,3 +29,12 @@ browserTest(
   },
   { signedIn: false },
 );
+
+browserTest('the dashboard uses the session that the page has preloaded', async ({ page }) => {
+  const initiators = await page.evaluate(() =>
+    /** @type {PerformanceResourceTiming[]} */ (performance.getEntriesByType('resource'))
+      .filter((entry) => entry.name.endsWith('/session'))
+      .map((entry) => entry.initiatorType),
+  );
+  assert.deepEqual(initiators, ['link']);
+});

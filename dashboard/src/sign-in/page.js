@@ -1,6 +1,7 @@
 // The sign-in page. Users sign in with a password, a passkey, an API key or a one-time sign-in link.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { get } from '../api/client.js';
 import { isBranded, siteName } from '../ui/brand.js';
 import { passkeyButton } from './passkey-button.js';
 import { route } from '../route.js';
@@ -43,6 +44,8 @@ export async function takeToken(next = '#/') {
     return false;
   }
   history.replaceState(null, '', next);
+  // This uses up the session that index.html has preloaded, which would be outdated after signing in.
+  await get('session').catch(() => {});
   await byKey.attempt({ token }, t.session.linkUsed);
   sessionStorage.setItem(USED_LINK, 'true');
   return true;

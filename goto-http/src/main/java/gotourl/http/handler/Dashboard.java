@@ -121,7 +121,8 @@ final class Dashboard {
     return new HandlerResult.Later<>(
         assets(),
         known -> {
-          String page = withBrand(known.page, site.selectedBrand(request).values(), true);
+          String withoutSession = known.page.replaceFirst("<link rel=\"preload\".*>", "");
+          String page = withBrand(withoutSession, site.selectedBrand(request).values(), true);
           return Response.of(Status.NOT_FOUND, Response.HTML, page.getBytes(UTF_8))
               .with("Content-Security-Policy", CONTENT_SECURITY_POLICY)
               .with("Referrer-Policy", "same-origin")

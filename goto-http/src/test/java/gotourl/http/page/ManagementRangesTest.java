@@ -146,10 +146,10 @@ class ManagementRangesTest {
 
   @Test
   void theDashboardHasStatus404ButCanStillShowAShare() throws IOException {
-    assertThat(server.get("/-/").body()).contains("data-visitor=\"false\"");
+    assertThat(server.get("/-/").body()).contains("data-visitor=\"false\"", "api/v1/session");
     Response page = server.get("/-/", OUTSIDE);
     assertThat(page.status()).isEqualTo(404);
-    assertThat(page.body()).contains("data-visitor=\"true\"");
+    assertThat(page.body()).contains("data-visitor=\"true\"").doesNotContain("api/v1/session");
     assertThat(page.one("Cache-Control")).isEqualTo("no-store");
     String script =
         page.body().replaceAll("(?s).*<script type=\"module\" src=\"([^\"]+)\".*", "$1");
