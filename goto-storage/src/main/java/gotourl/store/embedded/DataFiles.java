@@ -9,6 +9,7 @@ import gotourl.store.audit.AuditBackupFiles;
 import gotourl.store.clicks.ClickBackupFiles;
 import gotourl.store.clicks.ClickDisks;
 import gotourl.store.embedded.table.CheckpointFile;
+import gotourl.store.embedded.table.SearchTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ public final class DataFiles {
   /** The files that describe a journal, and must be deleted when its segments are replaced. */
   public static final List<String> OUTDATED_BY_RESTORE =
       Stream.concat(
-              CheckpointFile.NAMES.stream(), Stream.of(RetentionSweep.FILE, CopyTime.IN_SERVICE))
+              CheckpointFile.NAMES.stream(),
+              Stream.of(RetentionSweep.FILE, SearchTexts.FILE, CopyTime.IN_SERVICE))
           .toList();
 
   private DataFiles() {}

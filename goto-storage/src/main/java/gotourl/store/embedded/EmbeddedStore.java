@@ -185,6 +185,11 @@ public final class EmbeddedStore implements LinkStore {
     return links.releasedNumbers();
   }
 
+  /** Caches the text for searches in a directory. Call it before the first save. */
+  public void keepSearchTextIn(Path directory) {
+    links.searchTexts().open(directory, journal);
+  }
+
   public StoreMaintenance maintenance() {
     return maintenance;
   }
@@ -557,12 +562,14 @@ public final class EmbeddedStore implements LinkStore {
       journal.close();
       if (!saveLoop.hasDied() && journal.isSettled()) {
         maintenance.writeCheckpoint();
+        links.searchTexts().close(journal);
       }
     } catch (IOException e) {
       LOG.log(
           Level.ERROR,
           "cannot close the journal: " + e + "; it will be recovered at the next startup");
     } finally {
+      links.searchTexts().discard(); // This has an effect only after a failure.
       if (interrupted) {
         Thread.currentThread().interrupt();
       }

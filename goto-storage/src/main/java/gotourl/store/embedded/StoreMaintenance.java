@@ -77,7 +77,7 @@ public final class StoreMaintenance {
   /** Builds indexes only when they are read, which most commands never do. */
   public void stopFillingCaches() {
     fillsCaches = false;
-    links.searchTexts().keepIn(null);
+    links.searchTexts().discard();
   }
 
   private void fillCaches() {
@@ -173,6 +173,5 @@ public final class StoreMaintenance {
     indexing.close();
     maintenance.close();
     compactor.finish();
-    links.searchTexts().keepIn(null);
   }
 }

@@ -75,7 +75,6 @@ public final class StoreOpener {
                 new SecureRandom(),
                 List.of(disk, lock));
         EmbeddedStore store = open(parts);
-        store.tables().links().searchTexts().keepIn(isForReading ? null : directory);
         if (Files.isDirectory(directory.resolve(CLICKS))) {
           store.maintenance().expectClicks();
         }
@@ -83,6 +82,7 @@ public final class StoreOpener {
           store.startSaving();
           store.startReading();
         } else {
+          store.keepSearchTextIn(directory);
           store.start();
         }
         return store;

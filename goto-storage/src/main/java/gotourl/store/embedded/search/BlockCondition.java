@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
-import java.util.stream.LongStream;
 
 /** A condition of a {@link LinkFilter}, tested on the columns of an {@link IndexBlock}. */
 interface BlockCondition {
@@ -200,13 +199,15 @@ interface BlockCondition {
     }
   }
 
+  /** A short word can match thousands of tags, so a bit for each rules most others out. */
   private static LongPredicate oneOf(Collection<Integer> numbers) {
-    return oneOf(numbers.stream().mapToLong(Integer::longValue));
-  }
-
-  private static LongPredicate oneOf(LongStream values) {
-    long[] sorted = values.sorted().toArray();
+    int[] sorted = numbers.stream().mapToInt(Integer::intValue).sorted().toArray();
+    if (sorted.length == 1) {
+      return value -> value == sorted[0];
+    }
+    BitSet lowBits = new BitSet(0);
+    numbers.forEach(number -> lowBits.set(number & 0xFFFF));
     return value ->
-        sorted.length == 1 ? value == sorted[0] : Arrays.binarySearch(sorted, value) >= 0;
+        lowBits.get((int) value & 0xFFFF) && Arrays.binarySearch(sorted, (int) value) >= 0;
   }
 }

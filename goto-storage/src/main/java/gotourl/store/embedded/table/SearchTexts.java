@@ -1,11 +1,14 @@
 package gotourl.store.embedded.table;
 
+import gotourl.journal.Journal;
+import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.table.BlockRevisions.Version;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,26 +17,55 @@ import org.jspecify.annotations.Nullable;
  * is built when it is first searched, so a server on which nobody searches has none. Thread-safe.
  */
 public final class SearchTexts {
+  public static final String FILE = "search-text";
+
+  /** Increase this number if a {@link TextBlock} gets other contents. */
+  private static final int REVISION = 1;
+
   private final NumberIndex numbers;
   private final BlockRevisions revisions;
-  private final Map<Long, Version> stored = new HashMap<>();
-  private final TextBlock old = new TextBlock();
+  private final TextBlock stored = new TextBlock();
   private final TextBlock updated = new TextBlock();
-  private final TextFile file = new TextFile();
+
+  /** Without a file, each search builds the blocks again. */
+  private volatile @Nullable TextFile file;
 
   SearchTexts(NumberIndex numbers, BlockRevisions revisions) {
     this.numbers = numbers;
     this.revisions = revisions;
   }
 
-  /** Keeps the blocks in this directory. Without one, each search builds them again. */
-  public synchronized void keepIn(@Nullable Path directory) {
-    file.moveTo(directory);
+  /** Keeps the blocks in this directory. Call it before the journal changes. */
+  public synchronized void open(Path directory, Journal journal) {
+    file = new TextFile(directory.resolve(FILE), stamp(journal));
+  }
+
+  /** Saves the blocks for the next start. Call it after the journal has been closed. */
+  public synchronized void close(Journal journal) {
+    eraseOutdated();
+    ifOpen(cache -> cache.close(stamp(journal)));
+    file = null;
+  }
+
+  /** Deletes the file, and keeps no more blocks. */
+  public synchronized void discard() {
+    ifOpen(TextFile::delete);
+    file = null;
+  }
+
+  /** Identifies the links of a journal at rest. Java's version decides how Unicode is folded. */
+  private static long stamp(Journal journal) {
+    long stamp = Objects.hash(REVISION, Runtime.version().feature(), journal.isSettled());
+    for (SealedSegment segment : journal.sealedSegments().list()) {
+      stamp = 31 * (31 * stamp + segment.header().salt()) + segment.bytes();
+    }
+    return stamp;
   }
 
   /** Returns the size on disk. */
   public long bytes() {
-    return file.bytes();
+    TextFile cache = file;
+    return cache == null ? 0 : cache.bytes();
   }
 
   /**
@@ -41,33 +73,35 @@ public final class SearchTexts {
    * the thread that runs searches may call this.
    */
   synchronized TextBlock read(long first, NumberedLinks links) {
+    TextFile cache = file;
     Version now = revisions.version(first, numbers.end());
-    Version before = file.tryRead(first, old) ? stored.get(first) : null;
+    Version before = cache == null ? null : cache.read(first, stored);
     BitSet rows = revisions.outdatedRows(first, before, now);
-    boolean isCurrent = before != null && rows.isEmpty();
-    if (!isCurrent) {
-      updated.fill(first, rows, links::link, before == null ? null : old);
-      file.write(first, updated);
+    if (before != null && rows.isEmpty()) {
+      ifOpen(open -> open.confirm(first, now));
+      return stored;
     }
-    stored.put(first, now);
-    return isCurrent ? old : updated;
+    updated.fill(first, rows, links::link, before == null ? null : stored);
+    ifOpen(open -> open.write(first, now, updated));
+    return updated;
   }
 
   /** Erases every block that has the text of a deleted link or of an earlier version. */
   public synchronized void eraseOutdated() {
-    stored.forEach((first, before) -> {
-      Version now = new Version(revisions.of(first), before.count());
-      if (!revisions.outdatedRows(first, before, now).isEmpty()) {
-        file.erase(first);
-      }
-    });
+    ifOpen(cache -> cache.eraseIf(this::isOutdated));
+  }
+
+  private boolean isOutdated(long first, Version version) {
+    Version now = new Version(revisions.of(first), version.count());
+    return !revisions.outdatedRows(first, version, now).isEmpty();
   }
 
   /** Frees the disk space if it is mostly unused, or needed. */
   public synchronized void shrink() {
-    file.shrink();
-    if (file.bytes() == 0) {
-      stored.clear();
-    }
+    ifOpen(TextFile::shrink);
+  }
+
+  private void ifOpen(Consumer<TextFile> action) {
+    Optional.ofNullable(file).ifPresent(action);
   }
 }

@@ -23,16 +23,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A table of offsets is followed by the rows. A row has the link's {@linkplain SearchText#of
  * texts} and then its extras, which match only for some callers and filters: other codes and
  * further URLs. A {@link #SEPARATOR} is before and after each text. The row of a missing link is
- * empty, and so is one that would be too long.
+ * empty, and so is one that would be too long. A change to these texts needs a new {@code
+ * SearchTexts.REVISION}.
  */
 public final class TextBlock {
   /** A byte that does not occur in UTF-8, so that no match spans two texts. */
   public static final byte SEPARATOR = (byte) 0xFF;
 
   /** Limits a block to 4 MB. A longer link is decoded by each search instead. */
-  static final int MAX_ROW_BYTES = 4096;
+  private static final int MAX_ROW_BYTES = 4096;
 
-  private static final int TABLE_BYTES = (2 * ROWS + 1) * Integer.BYTES;
+  static final int TABLE_BYTES = (2 * ROWS + 1) * Integer.BYTES;
 
   private MemorySegment memory = MemorySegment.NULL;
   private int size;

@@ -1,6 +1,5 @@
 package gotourl.store.embedded.search;
 
-import gotourl.io.TemporaryFile;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
@@ -149,18 +148,15 @@ public final class SimStore {
       long minCheckpointBytes,
       long seed)
       throws IOException, OpenException {
-    EmbeddedStore store =
-        StoreOpener.open(
-            disk,
-            new Journal.Options(RecordCodec.CONTENT, sync, maxSegmentBytes, 1 << 14),
-            new EmbeddedStore.Options(
-                Path.of("unused"), sync, 1 << 10, foldsCase, acceptLoss, retention, false),
-            minCheckpointBytes,
-            clock,
-            new Random(seed),
-            List.of());
-    store.tables().links().searchTexts().keepIn(TemporaryFile.defaultDirectory());
-    return store;
+    return StoreOpener.open(
+        disk,
+        new Journal.Options(RecordCodec.CONTENT, sync, maxSegmentBytes, 1 << 14),
+        new EmbeddedStore.Options(
+            Path.of("unused"), sync, 1 << 10, foldsCase, acceptLoss, retention, false),
+        minCheckpointBytes,
+        clock,
+        new Random(seed),
+        List.of());
   }
 
   /** Returns all links, newest first. The scan runs on the calling thread. */

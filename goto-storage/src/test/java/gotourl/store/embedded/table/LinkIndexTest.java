@@ -32,6 +32,7 @@ import gotourl.support.RandomLinks;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import gotourl.support.TagCounts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,10 +57,15 @@ class LinkIndexTest {
   private final RandomLinks some = new RandomLinks(random);
   private final SimDisk disk = new SimDisk(1);
   private final SimStore.TestClock clock = new SimStore.TestClock();
-  private EmbeddedStore store = open();
-  private final List<DomainKey> domains = List.of(store.domain(), addDomain());
+  private final Path directory;
+  private EmbeddedStore store;
+  private final List<DomainKey> domains;
 
-  LinkIndexTest() throws Exception {}
+  LinkIndexTest(@TempDir Path directory) throws Exception {
+    this.directory = directory;
+    store = open();
+    domains = List.of(store.domain(), addDomain());
+  }
 
   @AfterEach
   void close() {
@@ -261,6 +268,9 @@ class LinkIndexTest {
         store.saveOnce();
       }
       default -> {
+        if (random.nextBoolean()) {
+          store.close();
+        }
         disk.crash();
         store = open();
       }
@@ -374,7 +384,9 @@ class LinkIndexTest {
 
   /** Opens a store with small segments and no history, so that compaction moves links often. */
   private EmbeddedStore open() throws Exception {
-    return SimStore.open(disk, 1 << 14, clock, new Retention(Duration.ZERO, 0));
+    EmbeddedStore opened = SimStore.open(disk, 1 << 14, clock, new Retention(Duration.ZERO, 0));
+    opened.keepSearchTextIn(directory);
+    return opened;
   }
 
   private <T> T save(CompletionStage<T> write) {

@@ -17,30 +17,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads the unlinked file of the search text through {@code /proc}. */
-@EnabledOnOs(OS.LINUX)
 class SearchTextsTest {
   private static final int LINKS = 100;
 
   private @TempDir Path directory;
+  private final SimDisk disk = new SimDisk(1);
   private EmbeddedStore store;
 
   @BeforeEach
-  void open() throws Exception {
-    store =
-        SimStore.open(
-            new SimDisk(1), 1 << 14, new SimStore.TestClock(), new Retention(Duration.ZERO, 0));
-    store.tables().links().searchTexts().keepIn(directory);
+  void fill() throws Exception {
+    open();
     for (int i = 0; i < LINKS; i++) {
       save(store.add(key("k" + i), "https://example.org/Secret-" + i + "-page"));
     }
@@ -52,15 +44,38 @@ class SearchTextsTest {
   }
 
   @Test
-  void theFileExistsOnlyFromTheFirstSearchUntilTheStop() throws Exception {
-    assertThat(file()).isEmpty();
-
+  void theFirstSearchCreatesTheFileAndARestartKeepsIt() throws Exception {
+    assertThat(file()).doesNotExist();
     assertThat(count("secret")).isEqualTo(LINKS);
-    assertThat(text()).contains("secret-7-page");
-    assertThat(directory).isEmptyDirectory();
 
     store.close();
-    assertThat(file()).isEmpty();
+    open();
+
+    assertThat(text()).contains("secret-7-page");
+    assertThat(count("secret")).isEqualTo(LINKS);
+  }
+
+  @Test
+  void aStartAfterACrashDeletesTheFile() throws Exception {
+    count("secret");
+
+    disk.crash();
+    open();
+
+    assertThat(file()).doesNotExist();
+  }
+
+  @Test
+  void aStartDeletesAFileThatHasMissedAChange() throws Exception {
+    count("secret");
+    store.close();
+    store = SimStore.open(disk);
+    save(store.remove(key("k7"), LinkStore.ANY_VERSION));
+    store.close();
+
+    open();
+
+    assertThat(file()).doesNotExist();
   }
 
   @Test
@@ -98,17 +113,17 @@ class SearchTextsTest {
     count("secret");
     byte[] damaged = text().replace("secret", "public").getBytes(ISO_8859_1);
 
-    Files.write(file().orElseThrow(), damaged, StandardOpenOption.WRITE);
+    Files.write(file(), damaged, StandardOpenOption.WRITE);
     assertThat(count("secret")).isEqualTo(LINKS);
 
-    Files.write(file().orElseThrow(), new byte[0]);
+    Files.write(file(), new byte[0]);
     assertThat(count("secret")).isEqualTo(LINKS);
     assertThat(text()).contains("secret-7-page");
   }
 
   @Test
   void aSearchWorksWithoutAPlaceForTheFile() {
-    store.tables().links().searchTexts().keepIn(directory.resolve("missing"));
+    store.keepSearchTextIn(directory.resolve("missing"));
 
     assertThat(count("secret-7")).isEqualTo(11);
   }
@@ -119,21 +134,16 @@ class SearchTextsTest {
   }
 
   private String text() throws IOException {
-    return Files.readString(file().orElseThrow(), ISO_8859_1);
+    return Files.readString(file(), ISO_8859_1);
   }
 
-  private Optional<Path> file() throws IOException {
-    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
-      return descriptors.filter(this::isInDirectory).findAny();
-    }
+  private Path file() {
+    return directory.resolve(SearchTexts.FILE);
   }
 
-  private boolean isInDirectory(Path descriptor) {
-    try {
-      return Files.readSymbolicLink(descriptor).startsWith(directory.toRealPath());
-    } catch (IOException closedMeanwhile) {
-      return false;
-    }
+  private void open() throws Exception {
+    store = SimStore.open(disk, 1 << 14, new SimStore.TestClock(), new Retention(Duration.ZERO, 0));
+    store.keepSearchTextIn(directory);
   }
 
   private void save(CompletionStage<?> write) {
