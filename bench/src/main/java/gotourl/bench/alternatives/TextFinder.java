@@ -2,7 +2,7 @@ package gotourl.bench.alternatives;
 
 import java.lang.foreign.MemorySegment;
 
-/** A way to find a text in raw bytes, A to Z being as good as a to z. */
+/** A way to find a text in raw bytes. */
 @FunctionalInterface
 public interface TextFinder {
 
