@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Connects an {@link Orphan#INACTIVE} visit to the link whose expired URL has redirected it.
+ * Connects an {@link Orphan#INACTIVE} visit to the link that it has found inactive.
  *
  * <p>An orphan visit matches no rule, so {@link Click#storedRule} holds the link's number, in the
  * form of a rule ID. Earlier releases store and aggregate such a value. The code is looked up for

@@ -54,7 +54,7 @@ enum ClickFile {
   }
 
   /**
-   * Writes all clicks that match the filter, grouped by link as they are in the store.
+   * Writes all clicks that match the filter. Only CSV, which people read, is sorted by time.
    *
    * @param zone the time zone of the local times, which only CSV has
    */
@@ -67,28 +67,34 @@ enum ClickFile {
       QueryBudget budget)
       throws IOException {
     switch (this) {
-      case CSV -> write(clicks, filter, labels, ClickWriter.csv(out, zone), budget);
-      case NDJSON -> write(clicks, filter, labels, ClickWriter.lines(out), budget);
+      case CSV -> {
+        try (CsvByTime rows = new CsvByTime(out, zone)) {
+          clicks.forEach(filter, budget, new Named(labels, rows::add));
+          rows.flush();
+        }
+      }
+      case NDJSON -> {
+        ClickWriter lines = ClickWriter.lines(out);
+        clicks.forEach(filter, budget, new Named(labels, lines::write));
+        lines.flush();
+      }
       case PARQUET -> clicks.writeParquet(filter, labels::name, out, budget);
     }
   }
 
-  private static void write(
-      ClickStore clicks, ClickFilter filter, LinkLabels labels, ClickWriter out, QueryBudget budget)
-      throws IOException {
-    clicks.forEach(filter, budget, new Named(labels, out));
-    out.flush();
+  private interface Rows {
+    void write(LinkName name, Click click) throws IOException;
   }
 
   /** Adds the domain and short code to clicks, looking up each link only once. */
   private static final class Named implements ClickStore.Sink {
 
     private final LinkLabels labels;
-    private final ClickWriter out;
+    private final Rows out;
     private long link;
     private LinkName name;
 
-    Named(LinkLabels labels, ClickWriter out) {
+    Named(LinkLabels labels, Rows out) {
       this.labels = labels;
       this.out = out;
       this.name = labels.name(link);

@@ -7,6 +7,7 @@ import gotourl.click.Dimension;
 import gotourl.click.Interval;
 import gotourl.click.StatisticsQuery;
 import gotourl.json.JsonType;
+import gotourl.link.document.RelativePeriod;
 import gotourl.link.ranking.TagClicks;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -61,7 +62,7 @@ enum ClickParameter implements RequestField {
       JsonType.TEXT),
   TOP(
       "top",
-      "The maximum number of values in each breakdown.",
+      "The maximum number of values in each breakdown, for each of the compared time ranges.",
       JsonType.integer(1, StatisticsQuery.MAX_TOP).withDefault(ClickQuery.DEFAULT_TOP)),
   BOTS(
       "bots",
@@ -124,8 +125,12 @@ enum ClickParameter implements RequestField {
       JsonType.oneOf("csv", "ndjson")),
   COMPARE(
       "compare",
-      "If true, the values of the breakdowns by link, source, utmCampaign and country have a comparison with the preceding time range.",
-      JsonType.FLAG.withDefault(false));
+      "If true, the values of the breakdowns by link, source, utmCampaign and country have a comparison with the preceding time range. These breakdowns then also list the top values of that range, even if they have no clicks now.",
+      JsonType.FLAG.withDefault(false)),
+  PERIOD(
+      "period",
+      "A time range that follows the calendar, instead of from and to. lastWeek is Monday to Sunday. month and year end today, and are compared with the same days of the month or year before.",
+      JsonType.oneOf(RelativePeriod.NAMES, name -> name));
 
   static final Set<ClickParameter> OF_STATISTICS = ofStatistics();
 
@@ -168,13 +173,13 @@ enum ClickParameter implements RequestField {
 
   private static Set<ClickParameter> ofDestinations() {
     Set<ClickParameter> all = EnumSet.copyOf(OF_STATISTICS);
-    all.removeAll(EnumSet.of(TAG, ORPHANS, INTERVAL, BY, TOP, COMPARE));
+    all.removeAll(EnumSet.of(TAG, ORPHANS, INTERVAL, BY, TOP, COMPARE, PERIOD));
     return Collections.unmodifiableSet(all);
   }
 
   private static Set<ClickParameter> ofList() {
     return Collections.unmodifiableSet(
-        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY, FORMAT, COMPARE)));
+        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY, FORMAT, COMPARE, PERIOD)));
   }
 
   private static Set<ClickParameter> ofFile() {

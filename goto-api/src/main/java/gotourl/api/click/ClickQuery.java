@@ -18,6 +18,7 @@ import gotourl.click.Interval;
 import gotourl.click.Periods;
 import gotourl.json.InvalidValueException;
 import gotourl.link.TagName;
+import gotourl.link.document.RelativePeriod;
 import gotourl.link.ranking.TagClicks;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -134,6 +135,11 @@ final class ClickQuery {
 
   Timespan timespan() {
     ZoneId zone = zone();
+    Optional<RelativePeriod> named =
+        value(ClickParameter.PERIOD, Optional.empty(), text -> Optional.of(period(text, zone)));
+    if (named.isPresent()) {
+      return Timespan.of(named.get(), zone);
+    }
     ZonedDateTime until =
         value(ClickParameter.TO, Timespan.endOfToday(now, zone), text -> Timespan.end(text, zone));
     ZonedDateTime from =
@@ -141,6 +147,16 @@ final class ClickQuery {
             ClickParameter.FROM, Timespan.defaultStart(until), text -> Timespan.begin(text, zone));
     requireOrder(from.toInstant(), until.toInstant());
     return new Timespan(from, until);
+  }
+
+  private RelativePeriod period(String name, ZoneId zone) throws InvalidValueException {
+    if (texts.containsKey(ClickParameter.FROM) || texts.containsKey(ClickParameter.TO)) {
+      throw InvalidValueException.shape("cannot be combined with from or to");
+    }
+    return RelativePeriod.of(name, LocalDate.ofInstant(now, zone))
+        .orElseThrow(() ->
+            InvalidValueException.shape(
+                "must be one of " + String.join(", ", RelativePeriod.NAMES)));
   }
 
   private void requireOrder(Instant from, Instant until) {

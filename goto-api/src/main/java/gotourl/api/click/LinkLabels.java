@@ -50,9 +50,15 @@ record LinkLabels(
    * @param externalId the link's current ID, which a share must not show either
    */
   record Label(
-      String value, String domain, String shortUrl, String title, String utm, String externalId) {
+      String value,
+      String domain,
+      String shortUrl,
+      String title,
+      String utm,
+      String externalId,
+      boolean isInTrash) {
 
-    static final Label REMOVED = new Label("", "", "", "", "", "");
+    static final Label REMOVED = new Label("", "", "", "", "", "", false);
   }
 
   /** Reads links concurrently, so that the other methods need not read them one by one. */
@@ -95,12 +101,13 @@ record LinkLabels(
    * @param found the result of {@link #ofCurrentCodes}
    */
   Map<Label, Set<String>> allNumbers(Map<Long, Label> found, Set<Label> wanted) {
-    Predicate<Label> isWanted = label -> !label.equals(Label.REMOVED) && wanted.contains(label);
+    Predicate<Label> isWanted = wanted::contains;
     Map<Long, Label> labels = new HashMap<>(found);
     addLabels(
         withOtherCodes(
                 found.entrySet().stream()
-                    .filter(entry -> isWanted.test(entry.getValue()))
+                    .filter(entry ->
+                        isWanted.test(entry.getValue()) && !entry.getValue().equals(Label.REMOVED))
                     .map(Map.Entry::getKey))
             .filter(number -> !found.containsKey(number))
             .toList(),
@@ -160,13 +167,20 @@ record LinkLabels(
 
   private Label label(long number, Function<Link, Label> ofLink) {
     return Orphan.of(number)
-        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", "", "", ""))
+        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", "", "", "", false))
         .orElseGet(() -> link(number).map(ofLink).orElse(Label.REMOVED));
   }
 
   private Label label(Link link, String title, String utm) {
     LinkKey key = link.key();
-    return new Label(key.code(), domain(key), urls.shortUrl(key), title, utm, externalId(link));
+    return new Label(
+        key.code(),
+        domain(key),
+        urls.shortUrl(key),
+        title,
+        utm,
+        externalId(link),
+        link.settings().trashed());
   }
 
   /** An alias or previous code has the ID of its link, if the caller can access that. */

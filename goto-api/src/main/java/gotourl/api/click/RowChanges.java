@@ -20,9 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the rows of a report's breakdowns in the two ranges that it compares. Methods block. */
+/**
+ * Finds and counts the rows of a report's breakdowns in the two ranges that it compares. Methods
+ * block.
+ */
 final class RowChanges {
   /** The breakdowns that {@link ClickParameter#COMPARE} applies to. */
   static final Set<Dimension> DIMENSIONS =
@@ -32,16 +36,18 @@ final class RowChanges {
    * A listed row.
    *
    * @param values the stored values that add up to it, or none if it cannot be compared
+   * @param clicks its current clicks, unless only the preceding range lists it
    */
-  record Listed(Set<String> values, long clicks) {}
+  record Listed(Set<String> values, Optional<Long> clicks) {}
 
   /** A row's clicks in both ranges. */
   record Change(long current, long previous) {}
 
+  private static final Breakdown NO_CLICKS = new Breakdown(List.of(), 0);
+
   private final ClickStore clicks;
   private final ClickFilter filter;
   private final Trend ranges;
-  private final boolean isCurrentComplete;
   private final Function<Totals, Map<Dimension, Breakdown>> visible;
   private final QueryBudget budget;
 
@@ -59,20 +65,19 @@ final class RowChanges {
     this.clicks = clicks;
     this.filter = filter;
     this.ranges = report.comparison();
-    this.isCurrentComplete = ranges.current().statistics().clicks() == report.statistics().clicks();
     this.budget = budget;
     var known = new IdentityHashMap<Totals, Map<Dimension, Breakdown>>();
     this.visible = range -> known.computeIfAbsent(range, _ -> visible(range, share));
   }
 
-  /**
-   * Returns the breakdowns to count along with the totals of the compared ranges. The embedded
-   * store finds the listed links faster than it ranks all of them.
-   */
-  static Set<Dimension> countedWithTotals(ClickStore clicks, StatisticsOptions options) {
-    return options.by().stream()
-        .filter(each -> options.compares(each) && (each != Dimension.LINK || clicks.hasGroups()))
-        .collect(Collectors.toSet());
+  /** Returns the breakdowns to count along with the totals of the preceding range. */
+  static Set<Dimension> countedWithTotals(StatisticsOptions options) {
+    return options.by().stream().filter(options::compares).collect(Collectors.toSet());
+  }
+
+  /** Returns the values of the preceding range that the reader may see. */
+  Breakdown earlier(Dimension dimension) {
+    return visible.apply(ranges.previous()).getOrDefault(dimension, NO_CLICKS);
   }
 
   private Map<Dimension, Breakdown> visible(Totals range, @Nullable SharedAggregates share) {
@@ -92,16 +97,20 @@ final class RowChanges {
 
   /** Returns the change of each row, which is empty if one of its counts is unknown or hidden. */
   List<Optional<Change>> of(Dimension dimension, List<Listed> rows) {
-    Set<String> values =
-        rows.stream().flatMap(row -> row.values.stream()).collect(Collectors.toSet());
-    Map<String, Long> previous = count(ranges.previous(), dimension, values);
+    Map<String, Long> previous = count(ranges.previous(), dimension, values(rows.stream()));
     Map<String, Long> current =
-        isCurrentComplete ? Map.of() : count(ranges.current(), dimension, values);
+        count(
+            ranges.current(), dimension, values(rows.stream().filter(row -> row.clicks.isEmpty())));
     return rows.stream()
         .map(row ->
-            (isCurrentComplete ? Optional.of(row.clicks) : sum(row, current))
+            row.clicks
+                .or(() -> sum(row, current))
                 .flatMap(now -> sum(row, previous).map(then -> new Change(now, then))))
         .toList();
+  }
+
+  private static Set<String> values(Stream<Listed> rows) {
+    return rows.flatMap(row -> row.values.stream()).collect(Collectors.toSet());
   }
 
   private static Optional<Long> sum(Listed row, Map<String, Long> counts) {
@@ -112,14 +121,11 @@ final class RowChanges {
 
   /** Returns the clicks of those values whose count is known. Aggregates cannot look up a value. */
   private Map<String, Long> count(Totals range, Dimension dimension, Set<String> values) {
-    if (range.statistics().isIncomplete()) {
+    if (values.isEmpty() || range.statistics().isIncomplete()) {
       return Map.of();
     }
-    Breakdown listed =
-        range.statistics().clicks() == 0
-            ? new Breakdown(List.of(), 0)
-            : visible.apply(range).get(dimension);
-    Map<String, Long> counts = new HashMap<>(listed == null ? Map.of() : read(listed, values));
+    Map<String, Long> counts =
+        read(visible.apply(range).getOrDefault(dimension, NO_CLICKS), values);
     Set<String> missing =
         values.stream().filter(value -> !counts.containsKey(value)).collect(Collectors.toSet());
     if (!missing.isEmpty() && !clicks.isAggregate(filter.links())) {

@@ -48,7 +48,8 @@ final class SharedStatisticsResource {
           ClickParameter.INTERVAL,
           ClickParameter.BY,
           ClickParameter.TOP,
-          ClickParameter.COMPARE);
+          ClickParameter.COMPARE,
+          ClickParameter.PERIOD);
 
   private static final Set<Dimension> DIMENSIONS =
       EnumSet.of(

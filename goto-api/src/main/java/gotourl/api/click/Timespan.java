@@ -6,6 +6,7 @@ import static java.time.temporal.ChronoUnit.MONTHS;
 import gotourl.api.message.ApiTypes;
 import gotourl.click.Periods;
 import gotourl.json.InvalidValueException;
+import gotourl.link.document.RelativePeriod;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,8 +25,9 @@ import java.util.regex.Pattern;
  *
  * @param from the start, accurate to the second
  * @param until the end, exclusive
+ * @param months the length of the month or year whose first days these are, or else 0
  */
-record Timespan(ZonedDateTime from, ZonedDateTime until) {
+record Timespan(ZonedDateTime from, ZonedDateTime until, int months) {
 
   static final int DEFAULT_DAYS = 30;
 
@@ -33,6 +35,17 @@ record Timespan(ZonedDateTime from, ZonedDateTime until) {
 
   private static final LocalDateTime FIRST = LocalDateTime.of(0, 1, 1, 0, 0);
   private static final LocalDateTime LAST = LocalDateTime.of(9999, 12, 31, 23, 59, 59);
+
+  Timespan(ZonedDateTime from, ZonedDateTime until) {
+    this(from, until, 0);
+  }
+
+  static Timespan of(RelativePeriod period, ZoneId zone) {
+    return new Timespan(
+        period.first().atStartOfDay(zone),
+        period.last().plusDays(1).atStartOfDay(zone),
+        period.months());
+  }
 
   /** Parses the start of the range, which is a date or a timestamp. */
   static ZonedDateTime begin(String text, ZoneId zone) throws InvalidValueException {
@@ -78,9 +91,16 @@ record Timespan(ZonedDateTime from, ZonedDateTime until) {
 
   /**
    * Returns the preceding range of the same length. Whole months and whole days are counted by the
-   * calendar, regardless of daylight saving time.
+   * calendar, regardless of daylight saving time. The first days of a month or year are preceded by
+   * the same days of the one before.
    */
   Timespan previous() {
+    if (months > 0) {
+      LocalDate last = until.toLocalDate().minusDays(1).minusMonths(months);
+      return new Timespan(
+          from.toLocalDate().minusMonths(months).atStartOfDay(from.getZone()),
+          last.plusDays(1).atStartOfDay(from.getZone()));
+    }
     if (isStartOfDay(from) && isStartOfDay(until)) {
       LocalDate first = from.toLocalDate();
       LocalDate end = until.toLocalDate();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The totals of a time range and of the preceding one, or of their equally long first parts. */
+/** The totals of a time range, and of as much of the preceding one as has elapsed of it. */
 record Trend(Totals current, Totals previous) {
 
   /** Above this many clicks, a trend uses the precomputed quarter hours instead of a slow scan. */
@@ -29,23 +29,8 @@ record Trend(Totals current, Totals previous) {
   }
 
   /**
-   * The equally long first parts of two ranges.
-   *
-   * @param counted the range whose clicks {@code later} reports
-   */
-  private record Cut(Timespan later, Timespan counted, Timespan earlier) {
-
-    static Cut at(Instant end, Timespan time, Instant now) {
-      // On March 31, more of the month has elapsed than February had.
-      Timespan earlier = time.previous().first(time.elapsedAt(end));
-      Timespan later = time.first(earlier.length());
-      return new Cut(later, later.until().toInstant().isAfter(now) ? time : later, earlier);
-    }
-  }
-
-  /**
-   * Loads a range and the preceding one into {@code counts}, and shortens them to the time that has
-   * elapsed in both, because a morning would otherwise be compared with a whole day. Returns empty
+   * Loads a range and the preceding one into {@code counts}, and shortens the latter to the time
+   * that has elapsed, because a morning would otherwise be compared with a whole day. Returns empty
    * if the range has ended.
    *
    * @param isShared whether the reader is anonymous, and must not learn the minute of a past click
@@ -57,28 +42,31 @@ record Trend(Totals current, Totals previous) {
       Instant now,
       boolean isShared,
       RangeCounts counts) {
-    List<Cut> cuts =
+    List<Timespan> cuts =
         ends(clicks, filter, time, now, isShared)
             .limit(clicks.hasGroups() ? 1 : 2) // In a cluster, another cut would take another scan.
-            .map(end -> Cut.at(end, time, now))
+            .map(end -> earlier(time, end))
             .toList();
     // An embedded scan counts both cuts at no extra cost. With summaries, the cut is chosen first,
     // because the finer one would cause the scan that the coarser one is meant to avoid.
     Stream<Timespan> parts =
-        cuts.size() > 1 && filter.canUseSummaries()
-            ? Stream.empty()
-            : cuts.stream().flatMap(cut -> Stream.of(cut.counted, cut.earlier));
+        cuts.size() > 1 && filter.canUseSummaries() ? Stream.empty() : cuts.stream();
     counts.load(Stream.concat(Stream.of(time, time.previous()), parts));
     if (cuts.isEmpty()) {
       return Optional.empty();
     }
     Statistics previous = counts.of(time.previous());
     long previousClicks = previous.clicks() + previous.bots();
-    Cut cut = previousClicks > MAX_SCANNED_CLICKS ? cuts.getLast() : cuts.getFirst();
+    Timespan cut = previousClicks > MAX_SCANNED_CLICKS ? cuts.getLast() : cuts.getFirst();
     return Optional.of(
         new Trend(
-            new Totals(cut.later, counts.of(cut.counted)),
-            new Totals(cut.earlier, previousClicks == 0 ? NONE : counts.of(cut.earlier))));
+            new Totals(time.first(time.elapsedAt(endOfMinute(now))), counts.of(time)),
+            new Totals(cut, previousClicks == 0 ? NONE : counts.of(cut))));
+  }
+
+  /** Returns the part of the preceding range that is as long as this one is until {@code end}. */
+  private static Timespan earlier(Timespan time, Instant end) {
+    return time.previous().first(time.elapsedAt(end));
   }
 
   Trend rounded(Resolution resolution) {
@@ -87,7 +75,7 @@ record Trend(Totals current, Totals previous) {
 
   /**
    * Returns where the range may be cut, finest first. That is usually the end of this minute.
-   * Coarser counts leave out the unfinished hour or quarter hour.
+   * Coarser counts end at the nearest hour or quarter hour.
    */
   private static Stream<Instant> ends(
       ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
@@ -95,12 +83,19 @@ record Trend(Totals current, Totals previous) {
       return Stream.empty();
     }
     if (isShared || clicks.isAggregate(filter.links())) {
-      return Stream.of(now.truncatedTo(ChronoUnit.HOURS));
+      return Stream.of(nearest(now, Duration.ofHours(1).toSeconds()));
     }
-    Instant quarter =
-        Instant.ofEpochSecond(now.getEpochSecond() / Click.QUARTER_HOUR * Click.QUARTER_HOUR);
-    return clicks.areDetailsExpired(Cut.at(now, time, now).earlier.until().toInstant())
+    Instant quarter = nearest(now, Click.QUARTER_HOUR);
+    return clicks.areDetailsExpired(earlier(time, now).until().toInstant())
         ? Stream.of(quarter)
-        : Stream.of(now.truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1)), quarter);
+        : Stream.of(endOfMinute(now), quarter);
+  }
+
+  private static Instant nearest(Instant time, long seconds) {
+    return Instant.ofEpochSecond((time.getEpochSecond() + seconds / 2) / seconds * seconds);
+  }
+
+  private static Instant endOfMinute(Instant time) {
+    return time.truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1));
   }
 }

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.json.InvalidValueException;
+import gotourl.link.document.RelativePeriod;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the time range of a query, and the previous range that it is compared with. */
 class TimespanTest {
@@ -130,5 +134,27 @@ class TimespanTest {
           .as(bad)
           .isInstanceOf(InvalidValueException.class);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "month, 2027-01-09, 2026-12-01, 2026-12-10",
+    "month, 2027-03-30, 2027-02-01, 2027-03-01",
+    "month, 2027-04-30, 2027-03-01, 2027-03-31",
+    "year,  2027-01-09, 2026-01-01, 2026-01-10",
+    "year,  2027-01-31, 2026-01-01, 2026-02-01",
+    "year,  2028-02-29, 2027-01-01, 2027-03-01",
+    "lastWeek,  2026-12-24, 2026-12-07, 2026-12-14",
+    "lastMonth, 2026-12-24, 2026-10-01, 2026-11-01",
+    "7d,    2027-01-07, 2026-12-25, 2027-01-01"
+  })
+  void aNamedPeriodIsComparedWithItsCounterpartInTheCalendar(
+      String period, LocalDate today, LocalDate from, LocalDate until) {
+    ZoneId zone = ZoneId.of("Europe/Berlin");
+
+    Timespan time = Timespan.of(RelativePeriod.of(period, today).orElseThrow(), zone);
+
+    assertThat(time.previous())
+        .isEqualTo(new Timespan(from.atStartOfDay(zone), until.atStartOfDay(zone)));
   }
 }

@@ -57,7 +57,7 @@ class TrendTest {
     "true,  1000000, 09:21, 1, true",
     "true,  1000001, 09:15, 1, true",
     "false, 1000000, 09:21, 2, true",
-    "false, 1000001, 09:15, 3, false"
+    "false, 1000001, 09:15, 2, false"
   })
   void aScanTakesOneCallAndLargeSummariesAreNotCutByTheMinute(
       boolean isOneLink, long count, String end, int calls, boolean asksForMinute) {
@@ -100,7 +100,6 @@ class TrendTest {
     "2026-03-29, 2026-03-29, Europe/Berlin,  2026-03-29T07:20:00Z, 34",
     "2026-10-25, 2026-10-25, Europe/Berlin,  2026-10-25T08:20:00Z, 42",
     "2026-10-26, 2026-11-01, Europe/Berlin,  2026-11-01T08:20:00Z, 614",
-    "2026-03-01, 2026-03-31, UTC,            2026-03-31T09:20:00Z, 2688",
     "2026-06-11, 2026-06-11, UTC,            2026-06-10T09:20:00Z, 0"
   })
   void steadyTrafficIsEqualInBothRanges(
@@ -123,6 +122,14 @@ class TrendTest {
     Instant now = Instant.parse("2026-06-10T09:20:00Z");
     Trend trend = trend("2026-06-10", "2026-06-10", "UTC", now, true).orElseThrow();
     assertThat(trend.previous().time().until().toInstant()).isEqualTo("2026-06-09T09:00:00Z");
-    assertThat(trend.current().statistics().clicks()).isEqualTo(36);
+    assertThat(trend.current().statistics().clicks()).isEqualTo(38);
+  }
+
+  @Test
+  void theEndOfALongMonthIsComparedWithAllOfAShorterOne() throws Exception {
+    Instant now = Instant.parse("2026-03-31T09:20:00Z");
+    Trend trend = trend("2026-03-01", "2026-03-31", "UTC", now, false).orElseThrow();
+    assertThat(trend.current().statistics().clicks()).isEqualTo(30 * 96 + 38);
+    assertThat(trend.previous().statistics().clicks()).isEqualTo(28 * 96);
   }
 }

@@ -147,7 +147,7 @@ public final class StatsCommand extends RemoteCommand {
     if (!input.isOn(ORPHANS)
         && input.last(BY).filter(by -> by.contains(ExpiredVisits.API_NAME)).isPresent()) {
       results.note(
-          "expiredLink is empty without -orphans. To list the links that redirected visitors after expiry, use goto stats -orphans -by expiredLink.");
+          "expiredLink is empty without -orphans. To list the inactive links that were visited, use goto stats -orphans -by expiredLink.");
     }
   }
 

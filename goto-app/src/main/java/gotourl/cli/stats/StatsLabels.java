@@ -69,7 +69,7 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
       return "Reasons";
     }
     if (name.equals(ExpiredVisits.API_NAME)) {
-      return "Redirected after expiry";
+      return "Inactive links";
     }
     return Dimension.fromApiName(name)
         .map(dimension ->

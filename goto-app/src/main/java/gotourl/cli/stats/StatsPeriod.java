@@ -70,26 +70,27 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
     if (days.isPresent() && (from.isPresent() || to.isPresent())) {
       throw CommandException.usageError("-days cannot be combined with -from or -to");
     }
+    ZonedDateTime now = clock.instant().atZone(zone);
+    Optional<ZonedDateTime> start = Optional.empty();
+    ZonedDateTime end = now;
     Optional<String> period = input.last(PERIOD);
     if (period.isPresent()) {
       if (days.isPresent() || from.isPresent() || to.isPresent()) {
         throw CommandException.usageError("-period cannot be combined with -days, -from or -to");
       }
       RelativePeriod named = named(period.get());
-      from = Optional.of(named.first().toString());
-      to = Optional.of(named.last().toString());
+      parameters.put(PERIOD.name(), List.of(period.get()));
+      start = Optional.of(named.first().atStartOfDay(zone));
+      end = named.last().plusDays(1).atStartOfDay(zone);
     }
     if (days.isPresent()) {
       from = Optional.of(first(days.get()).toString());
     }
-    ZonedDateTime now = clock.instant().atZone(zone);
-    Optional<ZonedDateTime> start = Optional.empty();
     if (from.isPresent()) {
       String value = time(FROM, from.get(), terminal);
       parameters.put(FROM.name(), List.of(value));
       start = parse(value);
     }
-    ZonedDateTime end = now;
     if (to.isPresent()) {
       String value = time(TO, to.get(), terminal);
       parameters.put(TO.name(), List.of(value));

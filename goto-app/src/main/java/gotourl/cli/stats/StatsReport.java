@@ -107,14 +107,20 @@ record StatsReport(
     lines.add(
         subject + ", " + period(response.from(), response.to()) + " (" + response.zone() + ")");
     lines.add("");
-    lines.addAll(totals(response.counts(), response.compared(), response.before()));
+    lines.addAll(totals(response.counts(), response.before()));
     if (response.before().isPresent()) {
       response.trend().ifPresent(trend -> lines.addAll(comparedPeriods(trend)));
+    }
+    if (response.inactiveClicks() > 0) {
+      lines.add(
+          "Visits that found the link inactive: " + Columns.grouped(response.inactiveClicks()));
     }
     if (response.counts().clicks() > 0) {
       chart(response, lines);
       tables(response, lines);
       visitors(response.visitors(), lines);
+    } else if (response.by().values().stream().anyMatch(each -> !each.values().isEmpty())) {
+      tables(response, lines);
     }
     return characters == Characters.ASCII
         ? lines.stream().map(line -> line.replace(Columns.ELLIPSIS, "~")).toList()
@@ -139,14 +145,12 @@ record StatsReport(
     return first.equals(last) ? first : first + " to " + last;
   }
 
-  private List<String> totals(Counts now, Counts compared, Optional<Counts> before) {
+  private List<String> totals(Counts now, Optional<Counts> before) {
     List<Total> totals = new ArrayList<>();
-    totals.add(new Total(counted, now.clicks(), compared.clicks(), before.map(Counts::clicks)));
-    totals.add(
-        new Total("visitors", now.visitors(), compared.visitors(), before.map(Counts::visitors)));
+    totals.add(new Total(counted, now.clicks(), before.map(Counts::clicks)));
+    totals.add(new Total("visitors", now.visitors(), before.map(Counts::visitors)));
     if (hasBots) {
-      totals.add(
-          new Total("clicks by bots", now.bots(), compared.bots(), before.map(Counts::bots)));
+      totals.add(new Total("clicks by bots", now.bots(), before.map(Counts::bots)));
     }
     List<String> lines = table(totals, Total::wasBefore);
     if (widest(lines) <= width || before.isEmpty()) {
@@ -175,22 +179,15 @@ record StatsReport(
     return columns.lines();
   }
 
-  private record Total(String name, long now, long compared, Optional<Long> before) {
+  private record Total(String name, long now, Optional<Long> before) {
 
-    /**
-     * Returns the previous count, and the count that it is compared with unless that is the total.
-     */
     String wasBefore() {
-      String part = compared == now ? "" : Columns.grouped(compared) + " vs. ";
-      return before.map(count -> part + Columns.grouped(count) + " before").orElse("");
+      return before.map(count -> Columns.grouped(count) + " before").orElse("");
     }
 
     /** Returns the change in percent, or an empty string if the previous count was zero. */
     String change() {
-      return before
-          .filter(count -> count > 0)
-          .map(count -> percentChange(compared, count))
-          .orElse("");
+      return before.filter(count -> count > 0).map(count -> percentChange(now, count)).orElse("");
     }
   }
 
@@ -311,8 +308,15 @@ record StatsReport(
   private ShareTable table(String name, Breakdown breakdown, long total, int limit) {
     List<ShareTable.Row> rows = new ArrayList<>();
     long others = breakdown.others();
-    for (Value value : labels.rows(name, breakdown)) {
-      if (rows.size() < limit) {
+    List<Value> values = labels.rows(name, breakdown);
+    List<Value> topBefore =
+        values.stream()
+            .filter(value -> earlierClicks(value) > 0)
+            .sorted(Comparator.comparingLong(StatsReport::earlierClicks).reversed())
+            .limit(limit)
+            .toList();
+    for (Value value : values) {
+      if (rows.size() < limit || topBefore.contains(value)) {
         rows.add(
             new ShareTable.Row(
                 labels.name(name, value),
@@ -327,6 +331,10 @@ record StatsReport(
       rows.add(new ShareTable.Row("(others)", others, "", ""));
     }
     String note = breakdown.isEstimated() ? " (estimated)" : "";
-    return new ShareTable(StatsLabels.title(name, breakdown) + note, rows, total);
+    return new ShareTable(StatsLabels.title(name, breakdown) + note, rows, Math.max(1, total));
+  }
+
+  private static long earlierClicks(Value value) {
+    return value.change().map(StatsResponse.Change::previous).orElse(0L);
   }
 }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param from the start of the range, inclusive
  * @param to the end of the range, exclusive
  * @param interval the API name of the period length
- * @param compared the counts to compare with the previous range
  * @param trend the compared parts of both ranges, if either is shortened
  * @param before the counts for the previous range, or for its compared part if there is a trend
+ * @param inactiveClicks the visits that have found the link inactive
  * @param by the most frequent values of each dimension, keyed by its API name
  */
 record StatsResponse(
@@ -30,9 +30,9 @@ record StatsResponse(
     String zone,
     String interval,
     Counts counts,
-    Counts compared,
     Optional<Trend> trend,
     Optional<Counts> before,
+    long inactiveClicks,
     Visitors visitors,
     List<Period> periods,
     Map<String, Breakdown> by) {
@@ -93,14 +93,14 @@ record StatsResponse(
           JsonTree.text(response, "zone"),
           JsonTree.text(response, "interval"),
           counts(response),
-          counts(compared),
           isShortened(compared, response) || isShortened(previous, member(response, "previous"))
               ? Optional.of(trend(compared, previous))
               : Optional.empty(),
           // Right after the start of a range, there is nothing to compare yet.
-          time(compared, "from").isBefore(time(compared, "to"))
+          time(previous, "from").isBefore(time(previous, "to"))
               ? Optional.of(counts(previous))
               : Optional.empty(),
+          JsonTree.count(response, "inactiveClicks"),
           new Visitors(
               JsonTree.count(response, "clicksWithoutVisitor"),
               Boolean.TRUE.equals(response.get("visitorsEstimated"))),

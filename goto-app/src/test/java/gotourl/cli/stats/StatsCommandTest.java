@@ -283,11 +283,11 @@ class StatsCommandTest {
 
   @Test
   void aShortenedRangeShowsTheCountsAndTimesThatAreCompared() {
-    assertThat(report(comparing("2026-12-14T09:00", 2100, "2026-11-30T09:00"), "stats"))
+    assertThat(report(comparing("2026-12-14T09:00", 2160, "2026-11-30T09:00"), "stats"))
         .containsSequence(
-            "2,160  clicks by people    +0%  2,100 vs. 2,100 before",
-            "  800  visitors          +100%              400 before",
-            "   56  clicks by bots                         0 before",
+            "2,160  clicks by people    +3%  2,100 before",
+            "  800  visitors          +100%    400 before",
+            "   56  clicks by bots               0 before",
             "Changes compare 2026-12-01 00:00 to 2026-12-14 09:00",
             "with 2026-11-17 00:00 to 2026-11-30 09:00.");
   }
@@ -327,9 +327,9 @@ class StatsCommandTest {
             "UTC",
             "day",
             new StatsResponse.Counts(245, 0, 100),
-            new StatsResponse.Counts(189, 0, 75),
             Optional.empty(),
             Optional.of(before),
+            0,
             new StatsResponse.Visitors(0, false),
             List.of(),
             Map.of());
@@ -345,8 +345,8 @@ class StatsCommandTest {
             ColumnChart.Characters.ASCII);
     assertThat(report.lines(response))
         .containsSequence(
-            "245  clicks by people  +210%",
-            "  189 vs. 61 before", "100  visitors           +50%", "  75 vs. 50 before");
+            "245  clicks by people  +302%",
+            "  61 before", "100  visitors          +100%", "  50 before");
   }
 
   @Test

@@ -63,23 +63,18 @@ class StatsPeriodTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "lastWeek, 2026-12-14, 2026-12-20",
-    "lastMonth, 2026-11-01, 2026-11-30",
-    "7d, 2026-12-18, 2026-12-24",
-    "year, 2026-01-01, 2026-12-24",
-  })
-  void aNamedPeriodFollowsTheLocalCalendar(String period, String from, String to)
+  @CsvSource({"today, hour", "lastWeek, day", "lastMonth, day", "year, week"})
+  void aNamedPeriodIsSentByNameWithAnIntervalThatSuitsIt(String period, String interval)
       throws CommandException {
     assertThat(read(Map.of("period", period)))
-        .containsEntry("from", List.of(from))
-        .containsEntry("to", List.of(to));
+        .containsEntry("period", List.of(period))
+        .containsEntry("interval", List.of(interval));
   }
 
   @Test
   void everyPeriodOfAShareIsAcceptedAndNoOther() throws CommandException {
     for (String period : RelativePeriod.NAMES) {
-      assertThat(read(Map.of("period", period))).containsKeys("from", "to");
+      assertThat(read(Map.of("period", period))).containsKey("period");
     }
     assertThatThrownBy(() -> read(Map.of("period", "week"))).hasMessageContaining("lastWeek");
     assertThatThrownBy(() -> read(Map.of("period", "7d", "days", "3")))

@@ -16,7 +16,6 @@ import gotourl.json.RequestValues;
 import gotourl.link.TagName;
 import gotourl.link.document.RelativePeriod;
 import gotourl.link.ranking.TagClicks;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,8 +90,8 @@ final class StatisticsTool {
           "get_statistics",
           """
           Counts the clicks and visitors of all links, or of one link, tag or domain, and compares them \
-          with the preceding time range of the same length. To find the best links of a tag, pass tag \
-          and by=["link"]. A ranking omits values without clicks. Its empty value means none, unknown \
+          with the previous period. To find the best links of a tag, pass tag \
+          and by=["link"]. Only with compare=true does a ranking have values that fell to zero. Its empty value means none, unknown \
           or deleted, and a click counts for each tag of its link.\
           """,
           Scope.READ,
@@ -131,11 +130,7 @@ final class StatisticsTool {
       query.add(new Parameter("interval", Interval.YEAR.apiName()));
     }
     if (values.find(PERIOD).isPresent()) {
-      refuseWith(call, PERIOD, "from", "to");
-      RelativePeriod days =
-          RelativePeriod.of(values.get(PERIOD), LocalDate.now(zone)).orElseThrow();
-      query.add(new Parameter("from", days.first().toString()));
-      query.add(new Parameter("to", days.last().toString()));
+      query.add(new Parameter("period", values.get(PERIOD)));
     }
     if (values.find(ToolCall.LINK).isPresent()) {
       refuseWith(call, ToolCall.LINK, "domain", "tag");
@@ -159,7 +154,8 @@ final class StatisticsTool {
   private static Map<String, @Nullable Object> result(
       ToolCall call, Map<String, @Nullable Object> report) {
     Map<String, @Nullable Object> result = totals(report);
-    result.putAll(ToolResults.only(report, "zone", "bots", "estimate", "incomplete"));
+    result.putAll(
+        ToolResults.only(report, "zone", "bots", "estimate", "incomplete", "inactiveClicks"));
     if (!call.values().find(PERIOD).equals(Optional.of("all"))
         && report.get("comparison") instanceof Map<?, ?> comparison) {
       result.put("comparison", mapValues(comparison, StatisticsTool::totals));
@@ -202,6 +198,7 @@ final class StatisticsTool {
                     row.get("shortUrl") == null ? "value" : "shortUrl",
                     "title",
                     "utmLabel",
+                    "inTrash",
                     "clicks",
                     "comparison"))
             .map(ToolResults::cut)

@@ -1,6 +1,5 @@
 package gotourl.http.redirect;
 
-import gotourl.click.Orphan;
 import gotourl.http.limit.PasswordAttemptLimiter;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.HandlerResult.ClickedLink;
@@ -146,13 +145,12 @@ final class LinkResponses {
 
   /** Redirects to a link's expired URL. A POST may be the form of a link that has just ended. */
   private HandlerResult ended(Request request, NamedDomain domain, Match match, String target) {
-    Link recorded = match.link().settings().isPrivate() ? null : match.link();
     return request.isGetOrHead() || HttpMethod.POST.equals(request.method())
         ? proceed(
             request,
             match,
             new FollowWithSettings(target, 0, Status.FOUND.code(), 0, false),
-            new ClickedLink(Orphan.INACTIVE.number(domain.number()), 0, recorded, "", null))
+            MissResponses.inactiveVisit(domain, match))
         : StandardResponses.READ_ONLY;
   }
 

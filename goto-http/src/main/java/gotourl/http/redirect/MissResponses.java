@@ -10,6 +10,7 @@ import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
 import gotourl.http.page.PreparedPage;
 import gotourl.http.page.Site;
+import gotourl.link.Link;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.redirect.InactiveReason;
@@ -99,7 +100,7 @@ final class MissResponses {
         domain,
         isReserved ? Redirector.NoFallback.UNKNOWN : fallback(domain, null),
         isPreview,
-        isReserved || isSiteFile ? null : Orphan.UNKNOWN);
+        isReserved || isSiteFile ? null : orphan(Orphan.UNKNOWN, domain));
   }
 
   /**
@@ -115,20 +116,26 @@ final class MissResponses {
         fallback.equals(fallback(domain, null)) ? lookup.countGuess(request, domain) : null;
     return refusal != null
         ? refusal
-        : respond(request, domain, fallback, match.isPreview(), Orphan.INACTIVE);
+        : respond(request, domain, fallback, match.isPreview(), inactiveVisit(domain, match));
+  }
+
+  /** Returns what is recorded of a visit to an inactive link, which names no private link. */
+  static ClickedLink inactiveVisit(NamedDomain domain, Match match) {
+    Link recorded = match.link().settings().isPrivate() ? null : match.link();
+    return new ClickedLink(Orphan.INACTIVE.number(domain.number()), 0, recorded, "", null);
   }
 
   /**
    * Returns the response for a fallback, unless the path is one of the domain's app link files.
    *
-   * @param kind the statistics category for the visit, or null if it is not counted
+   * @param visit what to record, or null if the visit is not counted
    */
   private HandlerResult respond(
       Request request,
       NamedDomain domain,
       Redirector.FallbackDecision fallback,
       boolean isPreview,
-      @Nullable Orphan kind) {
+      @Nullable ClickedLink visit) {
     // An existing link would reject this method too. However, a person who submits the form of a
     // link that has just ended must get a page.
     boolean isForm = HttpMethod.POST.equals(request.method()) && request.prefersHtml();
@@ -140,11 +147,10 @@ final class MissResponses {
       return request.isGetOrHead() ? file.get() : StandardResponses.READ_ONLY;
     }
     Response response = answerFor(request, isPreview, fallback);
-    if (kind == null || isPreview) {
+    if (visit == null || isPreview) {
       return response;
     }
     // Another method may be the form of a link that has just become inactive.
-    ClickedLink visit = orphan(kind, domain);
     return response.clicked(
         request.isGetOrHead() ? visit : visit.withReferrer(PasswordChallenge.referrer(request)));
   }

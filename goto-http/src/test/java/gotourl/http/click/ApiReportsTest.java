@@ -142,6 +142,54 @@ public class ApiReportsTest {
     assertThat(december("stats?orphans=true&by=expiredLink")).doesNotContain("poster", "flyer");
   }
 
+  @Test
+  void anInactiveLinkCountsTheVisitsThatItHasTurnedAway() throws IOException {
+    create("poster");
+    assertThat(admin.get(API + "stats?code=poster").json()).doesNotContainKey("inactiveClicks");
+    admin.patch(API + "links/poster", "{\"enabled\": false}");
+    long number =
+        server
+            .store()
+            .find(server.key("poster"))
+            .toCompletableFuture()
+            .join()
+            .orElseThrow()
+            .number();
+    for (long link : List.of(number, number, number + 1)) {
+      server
+          .clicks()
+          .add(
+              Click.at(Orphan.INACTIVE.number(0), Instant.parse("2026-12-02T12:00:00Z"))
+                  .storedRule(ExpiredVisits.reference(link))
+                  .build());
+    }
+
+    assertThat(december("stats?code=poster"))
+        .contains("interval=day, clicks=0,", "inactiveClicks=2");
+  }
+
+  @Test
+  void aCsvDownloadIsInTheOrderOfTime() throws IOException {
+    for (int second : List.of(3, 1, 4, 2)) {
+      server
+          .clicks()
+          .add(Click.at(second % 2, Instant.parse("2026-12-02T12:00:0" + second + "Z")).build());
+    }
+
+    String csv = admin.send("GET", API + "clicks", "", "Accept: text/csv").response().body();
+
+    assertThat(csv).containsSubsequence("T12:00:01", "T12:00:02", "T12:00:03", "T12:00:04");
+  }
+
+  @Test
+  void aNamedPeriodReplacesTheDates() throws IOException {
+    assertThat(admin.get(API + "stats?period=year&interval=month").field("from"))
+        .asString()
+        .contains("-01-01T");
+    assertThat(admin.get(API + "stats?period=year&from=2026-01-01").errors())
+        .containsExactly("period: cannot be combined with from or to");
+  }
+
   private String december(String request) throws IOException {
     Reply reply = admin.get(API + request + "&from=2026-12-01&to=2026-12-31");
     assertThat(reply.status()).isEqualTo(200);

@@ -9,6 +9,7 @@ import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestServer;
+import gotourl.json.JsonTree;
 import gotourl.support.Seed;
 import java.io.IOException;
 import java.time.Duration;
@@ -145,6 +146,58 @@ class RowChangesTest {
         monday(0),
         monday(1),
         monday(-1));
+  }
+
+  @Test
+  void theRowsOfBothPeriodsAddUpToBothTotals() throws IOException {
+    Random random = new Random(Seed.next("RowChangesTest, totals"));
+    for (int i = 0; i < 30; i++) {
+      create("c" + i);
+      for (int week : List.of(-1, 0)) {
+        for (int clicks = random.nextInt(3); clicks > 0; clicks--) {
+          click("c" + i, "v" + i, List.of("DE", "FR", "").get(i % (2 - week)), monday(week));
+        }
+      }
+    }
+    for (int i = 0; i < 30; i += 7) {
+      admin.delete("links/c" + i + "?purge=true");
+    }
+
+    Reply reply = admin.get("stats?zone=Europe/Berlin&top=1000&" + WEEK);
+
+    for (String dimension : List.of("link", "source", "utmCampaign", "country")) {
+      for (String range : List.of("current", "previous")) {
+        Map<?, ?> totals =
+            (Map<?, ?>) ((Map<?, ?>) requireNonNull(reply.field("comparison"))).get(range);
+        assertThat(
+                changes(reply, dimension).values().stream()
+                    .mapToLong(change -> JsonTree.count((Map<?, ?>) change.orElseThrow(), range))
+                    .sum())
+            .as(dimension + " " + range)
+            .isEqualTo(JsonTree.count(requireNonNull(totals), "clicks"));
+      }
+    }
+  }
+
+  @Test
+  void theTopValuesOfTheEarlierPeriodAreListedEvenWithoutClicks() throws IOException {
+    for (String code : List.of("died", "fell", "rose", "small")) {
+      create(code);
+    }
+    for (String code : List.of("died", "died", "died", "fell", "fell", "small")) {
+      click(code, code, "", monday(-1));
+    }
+    Map<String, Long> died = Map.of("current", 0L, "previous", 3L);
+    assertThat(changes(admin.get("stats?zone=Europe/Berlin&top=1&" + WEEK), "source"))
+        .isEqualTo(Map.of("died", Optional.of(died)));
+
+    for (String code : List.of("rose", "rose", "rose", "small", "small", "fell")) {
+      click(code, code, "", monday(0));
+    }
+    Reply reply = admin.get("stats?zone=Europe/Berlin&top=2&" + WEEK);
+
+    assertThat(changes(reply, "link")).containsOnlyKeys("rose", "small", "fell", "died");
+    assertCounted(reply, monday(0), monday(1), monday(-1));
   }
 
   @Test

@@ -229,7 +229,7 @@ class McpToolsTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'period': 'month', 'from': '2026-01-01' | period cannot be combined with from.
+          'period': 'month', 'from': '2026-01-01' | period cannot be combined with from or to.
           'period': 'yesterday'                   | period must be one of today
           'zone': 'Berlin'                        | zone must be a time zone
           'top': 1.5                              | top must be a whole number.

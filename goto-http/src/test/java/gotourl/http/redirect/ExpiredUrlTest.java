@@ -112,7 +112,7 @@ public class ExpiredUrlTest {
   }
 
   @Test
-  void aVisitRecordsTheNumberOfAPublicLinkThatRedirectsIt() throws IOException {
+  void aVisitRecordsTheNumberOfAPublicLinkThatIsInactive() throws IOException {
     site.add("sale", PAST + ", 'aliases': ['alias'], 'extraPath': 'ignore', " + EXPIRED_URL);
     site.add("staff", PAST + ", 'private': true, " + EXPIRED_URL);
     site.add("gone", PAST);
@@ -130,7 +130,7 @@ public class ExpiredUrlTest {
           .isEqualTo(Map.of(OptionalField.RULE, ExpiredVisits.reference(sale)));
     }
     assertThat(recorded("/staff")).isEmpty();
-    assertThat(recorded("/gone")).isEmpty();
+    assertThat(recorded("/gone")).containsKey(OptionalField.RULE);
     site.setDomain("'private': true");
     assertThat(recorded("/sale")).isEmpty();
   }
