@@ -609,6 +609,7 @@ class OpenApiTest {
               .field("url");
       String token = "Share-Token: " + String.valueOf(url).replaceAll(".*=", "");
       clickManyLinksAndAPrivateOne(shared, all);
+      all.get("/-/api/v1/stats?period=month");
       all.get("/-/api/v1/shared-stats?by=source&compare=true", token, "Share-Password: right");
       shared
           .clicks()

@@ -62,6 +62,11 @@ public final class TagSums {
     return byName.computeIfAbsent(tag, _ -> new Sum());
   }
 
+  public long of(TagName tag) {
+    Sum sum = byName.get(tag);
+    return sum == null ? 0 : sum.value;
+  }
+
   /** Returns the positive sums, in any order. */
   public List<Total> totals() {
     return byName.entrySet().stream()

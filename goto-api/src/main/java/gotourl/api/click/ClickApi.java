@@ -252,10 +252,11 @@ public final class ClickApi {
           .openToAllNetworks()
           .query(
               SharedStatisticsResource.PARAMETERS.stream()
-                  .filter(each -> each != ClickParameter.COMPARE)
+                  .filter(each -> each.compareTo(ClickParameter.COMPARE) < 0)
                   .toList())
           .headers(SharedStatisticsResource.TOKEN, SharePasswords.HEADER)
-          .query(List.of(ClickParameter.COMPARE)) // Generated clients pass parameters by position.
+          // Generated clients pass parameters by position.
+          .query(List.of(ClickParameter.COMPARE, ClickParameter.PERIOD))
           .returns(200, "Statistics")
           .problems(
               Problem.PASSWORD_REQUIRED,

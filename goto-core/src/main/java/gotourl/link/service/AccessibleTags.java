@@ -6,10 +6,10 @@ import gotourl.link.PendingPage;
 import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import gotourl.link.TagStore.Tag;
+import gotourl.link.TagSums;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -49,13 +49,13 @@ public final class AccessibleTags {
   /** Counts the accessible links, and also their other codes unless {@code groupsCodes} is set. */
   public static Outcome count(
       LinkService accessible, boolean groupsCodes, Consumer<PendingPage> searches) {
-    Map<TagName, Long> counts = new HashMap<>();
+    TagSums counts = new TagSums();
     Optional<List<Tag>> stored = accessible.tags().counted(LISTED.and(accessible.restrictions()));
     List<Tag> used = stored.orElse(List.of()).stream().filter(tag -> tag.links() > 0).toList();
     if (stored.isPresent() && groupsCodes) {
       return new Counted(used, true);
     }
-    used.forEach(tag -> counts.put(tag.name(), tag.links()));
+    used.forEach(tag -> counts.add(tag.name(), tag.links()));
     // No counter knows whether the link of an alias or previous code is accessible.
     LinkWalk walk =
         accessible.walk(
@@ -66,9 +66,9 @@ public final class AccessibleTags {
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
-            counts.keySet().stream()
-                .sorted(TagName.ORDER)
-                .map(tag -> new Tag(tag, counts.getOrDefault(tag, 0L)))
+            counts.totals().stream()
+                .map(total -> new Tag(total.tag(), total.sum()))
+                .sorted(Comparator.comparing(Tag::name, TagName.ORDER))
                 .toList(),
             true);
   }
@@ -79,7 +79,7 @@ public final class AccessibleTags {
     if (stored.isPresent()) {
       return new Counted(stored.get(), true);
     }
-    Map<TagName, Long> others = new HashMap<>();
+    TagSums others = new TagSums();
     LinkWalk walk =
         links
             .unrestricted()
@@ -91,9 +91,7 @@ public final class AccessibleTags {
         ? new SearchFailed(failure.get())
         : new Counted(
             links.tags().all().stream()
-                .map(tag ->
-                    new Tag(
-                        tag.name(), Math.max(0, tag.links() - others.getOrDefault(tag.name(), 0L))))
+                .map(tag -> new Tag(tag.name(), Math.max(0, tag.links() - others.of(tag.name()))))
                 .toList(),
             !walk.hasNext());
   }
@@ -104,13 +102,10 @@ public final class AccessibleTags {
     return walk.pageBytes(MAX_PAGE_BYTES).watchedBy(searches).forEach(isOver, _ -> {});
   }
 
-  private record Counter(Map<TagName, Long> counts, boolean takesOtherCodes)
-      implements SearchRow.Visitor {
+  private record Counter(TagSums counts, boolean takesOtherCodes) implements SearchRow.Visitor {
     @Override
     public boolean visit(SearchRow row) {
-      for (TagName tag : row.tags()) {
-        counts.merge(tag, 1L, Long::sum);
-      }
+      var _ = row.tryAddTo(counts, 1);
       return true;
     }
   }

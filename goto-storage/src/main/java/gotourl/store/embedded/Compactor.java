@@ -221,6 +221,9 @@ final class Compactor {
   private void evaluate(Work now) throws IOException {
     SegmentRewrite rewrite = now.rewrite;
     List<SealedSegment> run = rewrite.run();
+    if (now.reason == Reason.SWEEP || now.reason == Reason.ERASURE || !purges.isEmpty()) {
+      tables.links().searchTexts().eraseOutdated();
+    }
     if (rewrite.isUnfit()) {
       for (int i = 0; i < run.size(); i++) {
         usage.exclude(now.start, i, run.get(i));
@@ -234,7 +237,6 @@ final class Compactor {
       return;
     }
     if (isWorthwhile(now)) {
-      tables.links().searchTexts().eraseOutdated();
       // A dropped frame may have been superseded by one that is not synced yet. A start prefers
       // the compacted segment as soon as it exists, so a power failure would then lose both.
       if (journal.syncPolicy() != SyncPolicy.ALWAYS && !new SyncTask().run(saveLoop)) {

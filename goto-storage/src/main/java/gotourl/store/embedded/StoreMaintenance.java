@@ -84,6 +84,7 @@ public final class StoreMaintenance {
     if (fillsCaches) {
       links.searchIndex().warmUp();
       indexing.perform();
+      links.searchTexts().warmUp(links::byNumber);
     }
   }
 

@@ -44,8 +44,7 @@
  * and owner, and also give a link's tags and visits to a ranking. The checkpoint keeps them, and a
  * large store builds the missing ones in the background. Words are looked for in {@code
  * SearchTexts}, a file with the folded texts of all links, because a trigram index would take more
- * memory than everything else combined. Before compaction drops any frames, it erases the outdated
- * texts.
+ * memory than everything else combined. Purges and sweeps erase its outdated texts.
  *
  * <p><b>Reuse.</b> The save loop decides whether an identical link exists, so that only one of many
  * identical requests creates a link. An idempotency key is stored in the link's own frame, so the

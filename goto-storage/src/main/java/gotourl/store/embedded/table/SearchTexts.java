@@ -1,5 +1,7 @@
 package gotourl.store.embedded.table;
 
+import static gotourl.store.embedded.table.IndexBlock.ROWS;
+
 import gotourl.journal.Journal;
 import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.store.embedded.index.NumberIndex;
@@ -9,18 +11,22 @@ import java.util.BitSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the {@link TextBlock}s in which searches look for words. As with the {@link LinkIndex},
- * the writer only notes which link has changed, and the next search reads that link again. A block
- * is built when it is first searched, so a server on which nobody searches has none. Thread-safe.
+ * the writer only notes which link has changed, and the next search reads that link again. A large
+ * store builds its blocks in advance, and a small one when they are first searched. Thread-safe.
  */
 public final class SearchTexts {
   public static final String FILE = "search-text";
 
   /** Increase this number if a {@link TextBlock} gets other contents. */
   private static final int REVISION = 1;
+
+  /** The number of links that a search may have to read itself, which takes about 0.2 s. */
+  private static final int MAX_COLD_NUMBERS = 64 * ROWS;
 
   private final NumberIndex numbers;
   private final BlockRevisions revisions;
@@ -29,6 +35,9 @@ public final class SearchTexts {
 
   /** Without a file, each search builds the blocks again. */
   private volatile @Nullable TextFile file;
+
+  /** The link number at which {@link #warmUp} continues. */
+  private long warmEnd;
 
   SearchTexts(NumberIndex numbers, BlockRevisions revisions) {
     this.numbers = numbers;
@@ -84,6 +93,31 @@ public final class SearchTexts {
     updated.fill(first, rows, links::link, before == null ? null : stored);
     ifOpen(open -> open.write(first, now, updated));
     return updated;
+  }
+
+  /** Builds some of the missing blocks of a large store. Only one thread may call this. */
+  public void warmUp(Supplier<NumberedLinks> readers) {
+    long end = IndexBlock.firstOf(numbers.end());
+    if (file == null || end - warmEnd < MAX_COLD_NUMBERS) {
+      return;
+    }
+    NumberedLinks links = readers.get();
+    TextBlock block = new TextBlock();
+    for (int built = 0; built < MAX_COLD_NUMBERS && warmEnd < end; ) {
+      built += tryBuild(warmEnd, links, block) ? ROWS : 0;
+      warmEnd = numbers.skipUnallocated(warmEnd + ROWS);
+    }
+  }
+
+  private synchronized boolean tryBuild(long first, NumberedLinks links, TextBlock block) {
+    TextFile cache = file;
+    if (cache == null || !cache.wants(first)) {
+      return false;
+    }
+    Version now = revisions.version(first, numbers.end());
+    block.fill(first, revisions.outdatedRows(first, null, now), links::link, null);
+    cache.write(first, now, block);
+    return true;
   }
 
   /** Erases every block that has the text of a deleted link or of an earlier version. */

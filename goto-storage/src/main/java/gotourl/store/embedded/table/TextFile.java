@@ -120,6 +120,12 @@ final class TextFile {
     return end;
   }
 
+  /** Returns whether a block is missing, and can be stored. */
+  boolean wants(long first) {
+    Slot slot = slots.get(first);
+    return (slot == null || slot.length == 0) && !hasFailed && hasRoom();
+  }
+
   /** Reads a block, and returns its version, or null if the block is missing or damaged. */
   @Nullable Version read(long first, TextBlock block) {
     Slot slot = slots.get(first);
@@ -151,7 +157,7 @@ final class TextFile {
           old != null && length <= old.capacity
               ? new Slot(old.offset, old.capacity, length, checksum(bytes), version)
               : new Slot(end, length + length / 16, length, checksum(bytes), version);
-      if (slot.offset < end || freeBytes() > 2 * MIN_FREE_BYTES) {
+      if (slot.offset < end || hasRoom()) {
         put(first, slot);
         end = Math.max(end, slot.offset + slot.capacity);
         write(bytes, slot.offset);
@@ -243,6 +249,10 @@ final class TextFile {
               path, Set.of(CREATE_NEW, READ, WRITE), AtomicFile.permissions(path, "rw-------"));
     }
     return file;
+  }
+
+  private boolean hasRoom() {
+    return freeBytes() > 2 * MIN_FREE_BYTES;
   }
 
   private long freeBytes() {

@@ -28,6 +28,7 @@ class SearchTextsTest {
 
   private @TempDir Path directory;
   private final SimDisk disk = new SimDisk(1);
+  private final SimStore.TestClock clock = new SimStore.TestClock();
   private EmbeddedStore store;
 
   @BeforeEach
@@ -53,6 +54,34 @@ class SearchTextsTest {
 
     assertThat(text()).contains("secret-7-page");
     assertThat(count("secret")).isEqualTo(LINKS);
+  }
+
+  @Test
+  void aLargeStoreBuildsTheFileBeforeTheFirstSearch() throws Exception {
+    store.maintenance().maintainOnce();
+    assertThat(file()).doesNotExist();
+    save(store.claim(LinkStore.NUMBERS, 100_000, 1));
+    save(store.add(key("far"), "https://example.org/"));
+
+    store.maintenance().maintainOnce();
+
+    assertThat(text()).contains("secret-7-page");
+  }
+
+  @Test
+  void aSweepErasesTheTextOfAnEarlierVersion() throws Exception {
+    count("secret");
+    save(store.replace(key("k7"), LinkStore.ANY_VERSION, "https://example.org/"));
+    store.maintenance().enableSweeps();
+    store.maintenance().maintainOnce();
+
+    clock.now = clock.now.plus(Duration.ofDays(8));
+    for (int i = 0; i < 100; i++) {
+      store.maintenance().maintainOnce();
+      store.saveOnce();
+    }
+
+    assertThat(text()).doesNotContain("secret-7-page");
   }
 
   @Test
@@ -142,7 +171,7 @@ class SearchTextsTest {
   }
 
   private void open() throws Exception {
-    store = SimStore.open(disk, 1 << 14, new SimStore.TestClock(), new Retention(Duration.ZERO, 0));
+    store = SimStore.open(disk, 1 << 14, clock, new Retention(Duration.ZERO, 0));
     store.keepSearchTextIn(directory);
   }
 
