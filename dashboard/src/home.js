@@ -11,12 +11,12 @@ import { icon } from './ui/icons.js';
 import { redraw } from './ui/redraw.js';
 import { Remote } from './api/remote.js';
 import { change, go, link, route } from './route.js';
-import { may } from './api/session.js';
+import { limitOf, may } from './api/permissions.js';
 import { shortLinkText } from './ui/short-link.js';
 import { empty } from './ui/states.js';
 import { t } from './texts.js';
 import { readableUrl } from './urls/international.js';
-import { attempt, scopeLimit, unlessLimited } from './ui/limits.js';
+import { unlessLimited } from './ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -89,8 +89,8 @@ async function submit(/** @type {SubmitEvent} */ event) {
     location.assign(first.url);
   } else if (found.value.similar.length > 0) {
     focusOn('.home li a');
-  } else if (offer) {
-    attempt(scopeLimit('create'), () => go(offer.url));
+  } else if (offer && may('create')) {
+    go(offer.url);
   }
 }
 
@@ -148,7 +148,7 @@ function results(/** @type {Found} */ result) {
   const isEmpty = links.length + similar.length === 0;
   const create = offer
     ? unlessLimited(
-        scopeLimit('create'),
+        limitOf('create'),
         offer.label,
         html`<a class="button ${isEmpty ? '' : 'quiet'}" href=${offer.url}>${icon('add')}${offer.label}</a>`,
       )

@@ -17,13 +17,14 @@ import { render } from './ui/render.js';
 import {
   checkSession,
   currentInterruption,
-  may,
   onInterruption,
+  onPermissionsChange,
   resume,
   sessionFailure,
   signOut,
   currentUser,
 } from './api/session.js';
+import { may } from './api/permissions.js';
 import { signInView, takeToken } from './sign-in/page.js';
 import { showLockScreen } from './sign-in/lock-screen.js';
 import { closeSignOnTab, takeSignOnError } from './sign-in/single-sign-on.js';
@@ -211,6 +212,12 @@ function refreshDomains() {
   }
 }
 
+function refreshPermissions() {
+  if (!isPublic()) {
+    void checkSession();
+  }
+}
+
 /** Opens the view for a route. When the view changes, the focus moves to the main content for screen readers. */
 async function open(/** @type {import('./route.js').Route} */ { name, query }) {
   if (currentInterruption() && isLocked === isPublic()) {
@@ -230,6 +237,7 @@ async function open(/** @type {import('./route.js').Route} */ { name, query }) {
   if (shown !== name) {
     views[shown]?.leave?.();
     if (shown) {
+      refreshPermissions();
       scrollTo(0, 0);
       document.getElementById('main')?.focus({ preventScroll: true });
     }
@@ -258,10 +266,15 @@ async function open(/** @type {import('./route.js').Route} */ { name, query }) {
 }
 
 onRouteChange((now) => void open(now));
+onPermissionsChange(() => {
+  refreshDomains();
+  void open(route());
+});
 onStale(() => {
   if (isLocked) {
     void checkSession();
   } else if (currentUser() || isPublic()) {
+    refreshPermissions();
     refreshDomains();
     currentView()?.refresh();
   }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests } from './support/browser.js';
+import { signInAsNewUser } from './support/session.js';
 
 const browserTest = browserTests({
   async prepare(server) {
@@ -78,12 +79,7 @@ for (const role of /** @type {Role[]} */ (['viewer', 'member', 'editor', 'admin'
   browserTest(
     `the ${role} role can use each control, or is told why not`,
     async ({ page, server }) => {
-      const user = await server.call('POST', 'users', { name: role, email: `${role}@example.org`, role });
-      const invitation = new URLSearchParams(new URL(user.invitationUrl).hash.slice(1)).get('invitation');
-      await page.request.post('/-/api/v1/session', {
-        headers: { Origin: server.url },
-        data: { invitation, password: 'a long passphrase' },
-      });
+      await signInAsNewUser(page, server, role, role);
       for (const { at, menu, select, controls } of SCREENS.filter(({ except }) => except !== role)) {
         await page.goto(`/-/#/${at}`);
         // The rows of the previous list stay until the new ones arrive.

@@ -99,10 +99,11 @@ export class Problem extends Error {
  * @typedef {object} SessionGuard
  * @property {() => Promise<void> | undefined} waitForSignIn returns a promise while the user has to sign in again
  * @property {(isChange: boolean) => boolean} interrupt handles a 401, and returns whether to repeat the request
+ * @property {() => Promise<boolean>} isDemoted reloads the permissions after a 403, and returns whether some were lost
  */
 
 /** @type {SessionGuard} */
-let guard = { waitForSignIn: () => undefined, interrupt: () => false };
+let guard = { waitForSignIn: () => undefined, interrupt: () => false, isDemoted: async () => false };
 
 export function useSessionGuard(/** @type {SessionGuard} */ given) {
   guard = given;
@@ -188,6 +189,9 @@ export async function call(method, where, options = {}) {
   );
   if (isSignedOut && guard.interrupt(method !== 'GET' && !hasBegun) && !hasBegun) {
     return call(method, where, options);
+  }
+  if (problem.type === 'forbidden' && needsSession && (await guard.isDemoted())) {
+    problem.message = t.common.demoted;
   }
   throw problem;
 }

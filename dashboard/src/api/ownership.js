@@ -1,8 +1,9 @@
-// Who owns a link, and whether the signed-in user may change it.
+// Who owns a link, and whether the server has users who could own one.
 
 import { get } from './client.js';
 import { Remote } from './remote.js';
-import { currentUser, isLimitedKey, may } from './session.js';
+import { currentUser } from './session.js';
+import { may } from './permissions.js';
 import { t } from '../texts.js';
 
 /** @typedef {Pick<Api.Link, 'owner' | 'ownerName'>} Owned */
@@ -11,24 +12,15 @@ const GROUP = 'group:';
 
 const hasUsers = new Remote(async () => (await get('owners', { limit: 1 })).owners.length > 0);
 
-/** Whether the user may look up users and groups. Viewers and restricted API keys see only the owners of links. */
-export const maySearchOwners = () => (may('create') || may('write')) && !isLimitedKey();
-
 /** Finds out whether the server has users, unless the session already shows that it has. */
 export function checkForUsers() {
-  if (!currentUser()?.owner && maySearchOwners()) {
+  if (!currentUser()?.owner && may('searchOwners')) {
     hasUsers.refresh();
   }
 }
 
 /** Whether the server has users. Without them, the dashboard offers nothing about owners. */
-export const usesOwners = () => !!currentUser()?.owner || (!!hasUsers.value && maySearchOwners());
-
-/** Whether the user may change every link, and not only those that they or their groups own. */
-export const mayChangeAll = () => may('write') && !currentUser()?.changesOnlyOwnLinks;
-
-export const mayChange = (/** @type {{owner: string | null}} */ { owner }) =>
-  mayChangeAll() || (may('write') && !!currentUser()?.owners.includes(owner ?? ''));
+export const usesOwners = () => !!currentUser()?.owner || (!!hasUsers.value && may('searchOwners'));
 
 /** Returns the name of a group, or null if the owner is not a group. */
 export const groupOf = (/** @type {string | null} */ owner) =>

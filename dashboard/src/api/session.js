@@ -1,5 +1,5 @@
-// The signed-in user and their permissions. A session that ends is interrupted: the dashboard keeps its state and holds
-// its requests until the same user has signed in again. For any other user, the page is reloaded.
+// The signed-in user. A session that ends is interrupted: the dashboard keeps its state and holds its requests until the
+// same user has signed in again. For any other user, the page is reloaded.
 
 import { callJson, get, Problem, useSessionGuard } from './client.js';
 import { BASE_PATH } from '../base-path.js';
@@ -35,6 +35,11 @@ let interruption = null;
 /** @type {(ended: Promise<void>) => void} */
 let whenInterrupted = () => {};
 
+let whenPermissionsChange = () => {};
+
+/** Whether the user has got a lower role since the page was loaded. */
+let isDemoted = false;
+
 let isDiscarding = false;
 
 /** Tells the other tabs that the browser's session may have changed. */
@@ -66,25 +71,6 @@ export function hasNoAccess() {
   return lacksAccess;
 }
 
-/**
- * Returns whether the signed-in user has a scope. The admin scope includes all other scopes.
- * @param {'create' | 'read' | 'write' | 'admin'} scope
- * @returns {boolean}
- */
-export function may(scope) {
-  return !!signedIn && (signedIn.scopes.includes(scope) || signedIn.scopes.includes('admin'));
-}
-
-/**
- * Whether this is an administrator with an API key, whose session would end at the next restart, unlike an account's.
- */
-export const couldUseAccount = () => may('admin') && !signedIn?.user && signedIn?.signedInBy !== 'proxy';
-
-export const isLimitedToDomains = () => !!signedIn?.domains?.length;
-
-/** Whether this is an API key with restrictions. Unlike a limited user, it cannot export links or look up people. */
-export const isLimitedKey = () => !signedIn?.owner && (isLimitedToDomains() || !!signedIn?.tags.length);
-
 /** Returns the oldest user, if there is one. Only administrators may ask. @returns {Promise<Api.User | undefined>} */
 export const firstUser = async () => (await get('users', { limit: 1 })).users[0];
 
@@ -107,6 +93,13 @@ export const currentInterruption = () => interruption;
 export function onInterruption(/** @type {typeof whenInterrupted} */ listener) {
   whenInterrupted = listener;
 }
+
+export function onPermissionsChange(/** @type {() => void} */ listener) {
+  whenPermissionsChange = listener;
+}
+
+const permissionsOf = (/** @type {User} */ { scopes, domains, tags, owners, changesOnlyOwnLinks, seesOnlyOwnLinks }) =>
+  JSON.stringify([scopes, domains, tags, owners, changesOnlyOwnLinks, seesOnlyOwnLinks]);
 
 /** A form outside a dialog marks its unsaved changes with the attribute data-unsaved. */
 const hasUnsavedInput = () => !!document.querySelector('dialog form, [data-unsaved]');
@@ -133,10 +126,15 @@ export async function checkSession() {
   try {
     const user = await get('session');
     if (user.number === signedIn?.number && user.owner === signedIn.owner) {
+      const before = signedIn;
       signedIn = user;
       lacksAccess = false;
       interruption?.end();
       interruption = null;
+      if (permissionsOf(user) !== permissionsOf(before)) {
+        isDemoted = !user.scopes.includes('admin') && before.scopes.some((scope) => !user.scopes.includes(scope));
+        whenPermissionsChange();
+      }
     } else if (interrupt(false) && (interruption?.isSigningIn || !interruption?.hasChanges)) {
       isDiscarding = true;
       location.reload();
@@ -228,7 +226,11 @@ export async function signOut() {
   await resume();
 }
 
-useSessionGuard({ waitForSignIn: () => interruption?.ended, interrupt });
+useSessionGuard({
+  waitForSignIn: () => interruption?.ended,
+  interrupt,
+  isDemoted: () => checkSession().then(() => isDemoted),
+});
 
 tabs.addEventListener('message', () => signedIn && void checkSession());
 

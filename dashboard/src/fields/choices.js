@@ -7,7 +7,8 @@ import { live } from '../lib/directives/live.js';
 import { checkForUsers } from '../api/ownership.js';
 import { get } from '../api/client.js';
 import { selectedDomain } from '../route.js';
-import { may, currentUser } from '../api/session.js';
+import { currentUser } from '../api/session.js';
+import { may } from '../api/permissions.js';
 
 /** Returns the domain of the dashboard's host, which even an API key that may not list the domains knows. */
 const hostDomain = () => currentUser()?.hostDomain ?? '';

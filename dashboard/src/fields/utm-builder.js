@@ -6,10 +6,9 @@ import { callJson, get, path } from '../api/client.js';
 import { openDialog } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
-import { mayChangeAll } from '../api/ownership.js';
+import { limitOf, may } from '../api/permissions.js';
 import { redraw } from '../ui/redraw.js';
 import { Remote } from '../api/remote.js';
-import { currentUser, may } from '../api/session.js';
 import { t } from '../texts.js';
 import { UTM_NAMES } from '../urls/utm.js';
 import { utmOf } from '../urls/utm-fields.js';
@@ -38,10 +37,6 @@ function suggest(/** @type {FocusEvent} */ { currentTarget, relatedTarget }) {
     void recentValues.load();
   }
 }
-
-/** All users share the templates, so a member or a key that is restricted to domains or tags cannot change them. */
-export const templateLimit = () =>
-  mayChangeAll() && !currentUser()?.domains?.length && !currentUser()?.tags.length ? '' : t.limits.utmTemplates;
 
 /** Asks for a name, and saves the parameters as a template. */
 function saveTemplate(/** @type {UtmValues} */ values) {
@@ -132,7 +127,7 @@ export function utmBuilder(id, values, change) {
     <div class="utm-actions" ?hidden=${!hasValues}>${
       hasValues && !exact
         ? unlessLimited(
-            templateLimit(),
+            limitOf('changeTemplates'),
             t.utm.saveTemplate,
             html`<button type="button" class="quiet" @click=${() => saveTemplate(values)}>${icon('add')}${t.utm.saveTemplate}</button>`,
           )

@@ -4,7 +4,8 @@ import { get, path, Problem } from '../api/client.js';
 import { hasCode } from '../api/code-reference.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
-import { currentUser, may } from '../api/session.js';
+import { currentUser } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { describeTakeover, dryRun } from '../api/takeovers.js';
 import { t } from '../texts.js';
 

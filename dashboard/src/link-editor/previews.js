@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { hostName } from '../api/domains.js';
-import { may } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { hostOf } from '../fields/names.js';
 import { qrImageUrl, qrPreviewUrl } from '../qr/open.js';
 import { t } from '../texts.js';

@@ -3,9 +3,9 @@
 import { confirm } from '../ui/dialogs.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
-import { hasFeature, may } from '../api/session.js';
+import { hasFeature } from '../api/session.js';
+import { limitOf, may } from '../api/permissions.js';
 import { lazy } from '../lazy.js';
-import { changeLimit } from '../ui/limits.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { changeLinks, restoreLinks, sendEach } from './changes.js';
@@ -117,7 +117,7 @@ export const resetClicksItem = (link) =>
       lazy(() => import('../statistics/reset-clicks.js'))
         .then(({ resetClicks }) => resetClicks(link))
         .catch(toastError),
-    limit: changeLimit(link),
+    limit: limitOf('change', link),
   };
 
 /** Lists the links that could not be updated, grouped by error. */

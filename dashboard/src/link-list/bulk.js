@@ -5,10 +5,11 @@ import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
-import { mayChange, usesOwners } from '../api/ownership.js';
+import { usesOwners } from '../api/ownership.js';
+import { limitOf, may } from '../api/permissions.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { link as linkTo } from '../route.js';
-import { hasFeature, may } from '../api/session.js';
+import { hasFeature } from '../api/session.js';
 import { Remote } from '../api/remote.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
@@ -17,7 +18,7 @@ import { ownDomains } from '../fields/choices.js';
 import { loadAll, pages } from './pages.js';
 import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
 import { qrCodesItem } from './tools.js';
-import { changeLimit, lockedButton } from '../ui/limits.js';
+import { lockedButton } from '../ui/limits.js';
 
 /** @typedef {Api.Link} Link */
 /** @typedef {import('../ui/icons.js').IconName} IconName */
@@ -62,7 +63,7 @@ export function bulkBar() {
   }
   const links = selectedLinks();
   const isAll = links.length === pages.links.length && pages.next !== null;
-  const own = links.filter(mayChange);
+  const own = links.filter((link) => may('change', link));
   const readOnly = may('write') ? links.length - own.length : 0;
   return html`<span class="count"><span role="status">${t.links.selected(links.length)}${
     readOnly > 0 ? html` <span class="read-only">${t.links.readOnly(readOnly)}</span>` : nothing
@@ -82,7 +83,7 @@ export function bulkBar() {
 function moreMenu(links, own) {
   const content = labelled('more', t.links.more);
   return menu({ id: 'bulk-menu', label: t.links.more, content, classes: 'quiet' }, () => {
-    const limit = own.length > 0 ? '' : (links.map(changeLimit)[0] ?? '');
+    const limit = own.length > 0 ? '' : (links.map((link) => limitOf('change', link))[0] ?? '');
     const enables = !(limit ? links : own).some((link) => link.enabled);
     const isLive = links.some((link) => link.state !== 'binned');
     const broken = own.filter((link) => link.broken);
@@ -122,7 +123,7 @@ function comparisonOf(/** @type {Link[]} */ links) {
 }
 
 function lockedButtons(/** @type {Link[]} */ links) {
-  const limit = links.map(changeLimit)[0] ?? '';
+  const limit = links.map((link) => limitOf('change', link))[0] ?? '';
   const labels = links.every((link) => link.state === 'binned')
     ? [t.common.restore, t.links.deletePermanently]
     : [t.links.tags, t.common.edit, t.links.archive, t.common.delete];
@@ -198,7 +199,7 @@ async function changeTags(/** @type {SubmitEvent} */ event) {
   const isRemoval = event.submitter?.id === 'remove-tags';
   tags = [];
   if (names.length > 0) {
-    const links = selectedLinks().filter(mayChange);
+    const links = selectedLinks().filter((link) => may('change', link));
     const isDone = await withEdits(({ editTags }) => editTags(links, names, isRemoval));
     if (!isDone) {
       tags = names;

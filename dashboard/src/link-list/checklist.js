@@ -4,7 +4,8 @@ import { hasLinks } from './page-requests.js';
 import { lazy } from '../lazy.js';
 import { nothing } from '../lib/lit-html.js';
 import { Remote } from '../api/remote.js';
-import { couldUseAccount, firstUser, isSsoOnly, may } from '../api/session.js';
+import { firstUser, isSsoOnly } from '../api/session.js';
+import { couldUseAccount, may } from '../api/permissions.js';
 import { hasUsedSignInLink } from '../sign-in/page.js';
 
 /**

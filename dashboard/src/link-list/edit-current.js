@@ -4,7 +4,7 @@
 import { get, path } from '../api/client.js';
 import { getInZone } from '../api/zone.js';
 import { inverseOf } from '../api/changes.js';
-import { mayChange } from '../api/ownership.js';
+import { may } from '../api/permissions.js';
 import { toast } from '../ui/toasts.js';
 import { run } from './actions.js';
 import { changeLinks, requestEach } from './changes.js';
@@ -84,7 +84,7 @@ export async function edit(links, change, message, revert) {
   const done = await changeCurrent(links, change);
   const edited = (/** @type {Link} */ link) => ({ ...link, ...change(link) });
   const changed = done.filter((link) => JSON.stringify(edited(link)) !== JSON.stringify(link));
-  const canUndo = changed.length > 0 && changed.map(edited).every(mayChange);
+  const canUndo = changed.length > 0 && changed.map(edited).every((link) => may('change', link));
   const restore = (/** @type {Link} */ link) => inverseOf(link, change(link));
   const undo = () =>
     revert ? changeCurrent(changed, revert) : run(changed, (notify) => changeLinks(changed, restore, notify));

@@ -3,7 +3,8 @@
 import { get } from '../api/client.js';
 import { usesOwners } from '../api/ownership.js';
 import { Remote } from '../api/remote.js';
-import { hasFeature, may } from '../api/session.js';
+import { hasFeature } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { tagField } from '../fields/tag-field.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';

@@ -14,7 +14,9 @@ import { filterSelect } from './filter-select.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { pages } from './pages.js';
-import { authorText, filteredOwner, handOver, hasMyLinksButton, mayHandOver, ownerText } from './people.js';
+import { usesOwners } from '../api/ownership.js';
+import { authorText, filteredOwner, handOver, hasMyLinksButton, ownerText } from './people.js';
+import { may } from '../api/permissions.js';
 import { DEFAULT_ORDER, without } from './query.js';
 import { listOf } from '../ui/format.js';
 
@@ -108,7 +110,7 @@ export function chips() {
         }
         ${set.filter(({ name }) => hasFeature('clicks') && name === 'tag').map(statisticsLink)}
         ${
-          filteredOwner() && mayHandOver() && pages.links.length > 0
+          filteredOwner() && usesOwners() && may('handOver') && pages.links.length > 0
             ? html`<li><button type="button" class="bare link-like" @click=${handOver}>${t.links.handOver}</button></li>`
             : nothing
         }

@@ -1,12 +1,11 @@
 // The keyboard shortcuts of the link list.
 
 import { copyShortUrl } from '../ui/copy.js';
-import { may } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { t } from '../texts.js';
 import { createWithOptions, focusOmnibox } from './omnibox.js';
 import { currentLink, currentRow, moveBy } from './rows.js';
 import { clearSelection, toggle } from './selection.js';
-import { attempt, scopeLimit } from '../ui/limits.js';
 
 /** Clicks the focused control. If no control has the focus, opens the link in the current row. */
 function press() {
@@ -45,7 +44,7 @@ export function keys() {
     { key: 'k', label: t.links.keys.previous, press: () => moveBy(-1) },
     { key: 'Enter', label: t.links.keys.open, press },
     { key: 'c', label: t.links.keys.copy, press: () => onCurrent(copyShortUrl) },
-    { key: 'n', label: t.links.create, press: () => attempt(scopeLimit('create'), createWithOptions) },
+    ...(may('create') ? [{ key: 'n', label: t.links.create, press: createWithOptions }] : []),
     ...(may('read') ? selecting : []),
   ];
 }

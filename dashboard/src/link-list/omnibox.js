@@ -11,7 +11,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { placeholderIn } from '../urls/placeholders.js';
 import { redraw } from '../ui/redraw.js';
-import { may } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { insertedText, isList } from '../fields/url-fields.js';

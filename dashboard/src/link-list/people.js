@@ -4,7 +4,8 @@ import { authorName } from '../api/api-keys.js';
 import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { groupOf, mayChangeAll, ownerLabel, usesOwners } from '../api/ownership.js';
+import { groupOf, ownerLabel } from '../api/ownership.js';
+import { may } from '../api/permissions.js';
 import { change, route } from '../route.js';
 import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
@@ -43,7 +44,7 @@ export function authorText(/** @type {string} */ number) {
   return names.get(number) ?? number;
 }
 
-export const hasMyLinksButton = () => !!currentUser()?.owner && !currentUser()?.seesOnlyOwnLinks;
+export const hasMyLinksButton = () => !!currentUser()?.owner && may('seeOthersLinks');
 
 export function myLinksButton() {
   const isOn = route().query.get('owner') === 'mine';
@@ -58,8 +59,6 @@ export function filteredOwner() {
   const value = route().query.get('owner') ?? '';
   return /^(user:|group:|none$)/.test(value) ? { value, name: ownerText(value) } : null;
 }
-
-export const mayHandOver = () => mayChangeAll() && usesOwners();
 
 export const handOver = () =>
   lazy(() => import('../owners/dialogs.js'))

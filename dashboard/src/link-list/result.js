@@ -6,14 +6,14 @@ import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { focusOn } from '../ui/focus.js';
 import { redraw } from '../ui/redraw.js';
-import { may } from '../api/session.js';
+import { limitOf, may } from '../api/permissions.js';
 import { t } from '../texts.js';
 import { addLinks, keyOf } from './pages.js';
 import { qrImageUrl, showQrDialog } from '../qr/open.js';
 import { pageOf } from './query.js';
 import { followTitles } from './titles.js';
 import { readableUrl } from '../urls/international.js';
-import { changeLimit, scopeLimit, unlessLimited } from '../ui/limits.js';
+import { unlessLimited } from '../ui/limits.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -74,7 +74,7 @@ const card = (first, isSingle, undo) => html`<section class="card link-result" a
           >${icon('copy')}${t.links.copyAll}</button>`
     }
     ${unlessLimited(
-      links.map(changeLimit).find(Boolean) ?? '',
+      links.map((link) => limitOf('change', link)).find(Boolean) ?? '',
       t.common.undo,
       html`<button type="button" class="quiet" @click=${undo}>${icon('undo')}${t.common.undo}</button>`,
     )}
@@ -104,12 +104,12 @@ const linkButtons = (
 ) => html`<button type="button" id="copy-result" @click=${() => copyShortUrl(link)}
     >${icon('copy')}${t.common.copy}</button>
   ${unlessLimited(
-    scopeLimit('read'),
+    limitOf('read'),
     t.links.qrCode,
     html`<button type="button" class="quiet" @click=${() => showQrDialog(link)}>${icon('qr')}${t.links.qrCode}</button>`,
   )}
   ${unlessLimited(
-    scopeLimit('read') || changeLimit(link),
+    limitOf('read') || limitOf('change', link),
     t.common.edit,
     html`<a class="button quiet" href=${pageOf(link, 'edit')}>${icon('edit')}${t.common.edit}</a>`,
   )}`;

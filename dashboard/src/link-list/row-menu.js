@@ -10,14 +10,14 @@ import { duplicate } from '../create-dialog/open.js';
 import { keyOf } from './pages.js';
 import { showQrDialog } from '../qr/open.js';
 import { pageOf } from './query.js';
-import { changeLimit, scopeLimit } from '../ui/limits.js';
+import { limitOf } from '../api/permissions.js';
 
 /** @typedef {Api.Link} Link */
 /** @typedef {ReturnType<Parameters<typeof menu>[1]>} Items */
 
 /** @returns {Items} */
 function items(/** @type {Link} */ link) {
-  const limit = changeLimit(link);
+  const limit = limitOf('change', link);
   if (link.state === 'binned') {
     return [
       { label: t.common.restore, icon: 'undo', run: () => restore([link]), limit },
@@ -37,7 +37,7 @@ function items(/** @type {Link} */ link) {
       label: t.links.duplicate,
       icon: 'duplicate',
       run: () => duplicate(link),
-      limit: scopeLimit('create'),
+      limit: limitOf('create'),
     },
     SEPARATOR,
     {

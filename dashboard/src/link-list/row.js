@@ -10,9 +10,10 @@ import { initial, siteIcon, tagLabel } from '../ui/labels.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
-import { mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
+import { ownerIcon, ownerLabel } from '../api/ownership.js';
+import { may } from '../api/permissions.js';
 import { link as linkTo } from '../route.js';
-import { hasFeature, may } from '../api/session.js';
+import { hasFeature } from '../api/session.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { many, t, withMarkup } from '../texts.js';
 import { readUtm, VARIANT, withoutUtm } from '../urls/utm.js';
@@ -50,7 +51,7 @@ export const row = (link, index, total, isOutline) => html`<li
   ${description(link, isOutline)}
   <span class="row-badges">${badges(link)}${otherCodes(link)}${isOutline ? nothing : [campaign(link), utmLabel(link)]}</span>
   <span class="row-tags">${tags(link.tags)}</span>
-  ${isOutline ? nothing : link.state === 'binned' && mayChange(link) ? restoreButton(link) : link.movedTo ? nothing : clicks(link)}
+  ${isOutline ? nothing : link.state === 'binned' && may('change', link) ? restoreButton(link) : link.movedTo ? nothing : clicks(link)}
   <time datetime=${link.createdAt} title=${isOutline ? nothing : moment(link.createdAt)}>${day(link.createdAt)}</time>
   ${link.owner ? owner(link) : nothing}
   ${may('read') && !isOutline ? rowMenu(link, index) : nothing}

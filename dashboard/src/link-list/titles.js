@@ -1,7 +1,8 @@
 // Shows the titles that the server fetches shortly after a link is created.
 
 import { get, path } from '../api/client.js';
-import { hasFeature, may } from '../api/session.js';
+import { hasFeature } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { keyOf, pages, replaceLink } from './pages.js';
 
 /** @typedef {Api.Link} Link */

@@ -7,10 +7,9 @@ import { menu } from '../ui/menu.js';
 import { link, route } from '../route.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { handOver, mayHandOver } from './people.js';
+import { handOver } from './people.js';
+import { limitOf } from '../api/permissions.js';
 import { usesOwners } from '../api/ownership.js';
-import { isLimitedKey } from '../api/session.js';
-import { scopeLimit } from '../ui/limits.js';
 
 const open = (/** @type {'findAndReplace' | 'downloadQrCodes' | 'showBookmarklet'} */ name) => () =>
   lazy(() => import('./tool-dialogs.js'))
@@ -22,11 +21,11 @@ export const qrCodesItem = () => ({
   label: t.links.downloadQrCodes,
   icon: 'qr',
   run: open('downloadQrCodes'),
-  limit: scopeLimit('read'),
+  limit: limitOf('read'),
 });
 
 export function tools() {
-  const [read, admin] = [scopeLimit('read'), scopeLimit('admin')];
+  const [read, admin] = [limitOf('read'), limitOf('admin')];
   const state = route().query.get('state');
   return menu({ id: 'tools', label: t.links.more }, () => [
     {
@@ -36,22 +35,22 @@ export function tools() {
       limit: read,
     },
     { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }), limit: read },
-    { label: t.links.replace, icon: 'search', run: open('findAndReplace'), limit: read || scopeLimit('write') },
+    { label: t.links.replace, icon: 'search', run: open('findAndReplace'), limit: limitOf('replace') },
     usesOwners() && {
       label: t.links.handOver,
       icon: 'user',
       run: handOver,
-      limit: mayHandOver() ? '' : () => t.limits.handOver,
+      limit: limitOf('handOver'),
     },
     {
       label: t.links.exportAll('CSV'),
       icon: 'download',
       href: url('export', { form: 'csv' }),
       download: '',
-      limit: read || (isLimitedKey() ? () => t.limits.export : ''),
+      limit: limitOf('exportAll'),
     },
     qrCodesItem(),
     { label: t.sections.moving, icon: 'moving', href: link('moving'), limit: admin },
-    { label: t.links.bookmarklet, icon: 'links', run: open('showBookmarklet'), limit: scopeLimit('create') },
+    { label: t.links.bookmarklet, icon: 'links', run: open('showBookmarklet'), limit: limitOf('create') },
   ]);
 }

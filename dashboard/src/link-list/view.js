@@ -5,7 +5,7 @@ import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { afterDrawing } from '../ui/redraw.js';
-import { may } from '../api/session.js';
+import { limitOf, may } from '../api/permissions.js';
 import { empty, failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
@@ -25,7 +25,7 @@ import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows 
 import { clearSelection, countSelected, deselectUnlisted, selectLoaded } from './selection.js';
 import { tools } from './tools.js';
 import { total } from './total.js';
-import { explain, scopeLimit, unlessLimited } from '../ui/limits.js';
+import { explain, unlessLimited } from '../ui/limits.js';
 
 /** The query of the loaded list, or null if no list is loaded. */
 let shown = /** @type {string | null} */ (null);
@@ -104,7 +104,7 @@ function startLink(/** @type {URLSearchParams} */ query) {
   const used = { url: null, title: null, new: null, code: null, extraPath: null, duplicate: null, from: null };
   if (!may('create')) {
     change({ ...used, search: url ?? null }, { replace: true });
-    void explain(scopeLimit('create'));
+    void explain(limitOf('create'));
     return;
   }
   change(used, { replace: true });
@@ -148,7 +148,7 @@ function render() {
       <div class="head-buttons">
         ${tools()}
         ${unlessLimited(
-          scopeLimit('create'),
+          limitOf('create'),
           t.links.create,
           html`<button type="button" class=${holdsUrls() ? 'quiet' : nothing} @click=${createWithOptions}>${icon('add')}${t.links.create}</button>`,
         )}

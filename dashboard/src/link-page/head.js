@@ -13,8 +13,9 @@ import { resetClicksItem } from '../link-list/actions.js';
 import { takesPath } from '../link-list/badges.js';
 import { lastListUrl } from '../link-list/query.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
-import { groupOf, mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
-import { hasFeature, may } from '../api/session.js';
+import { groupOf, ownerIcon, ownerLabel } from '../api/ownership.js';
+import { limitOf, may } from '../api/permissions.js';
+import { hasFeature } from '../api/session.js';
 import { findDomain } from '../api/domains.js';
 import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
@@ -22,7 +23,7 @@ import { deletePermanently, dismissMark, restore, showMark, toggleArchived, togg
 import { hostOf } from '../fields/names.js';
 import { currentTab, tabUrl } from './tabs.js';
 import { readableHost, readableUrl } from '../urls/international.js';
-import { changeLimit, scopeLimit, unlessLimited } from '../ui/limits.js';
+import { unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -94,7 +95,7 @@ function labels(/** @type {Link} */ link) {
 function actionMenu(/** @type {Draft} */ draft) {
   const { shortCode, shortUrl, domain, state, enabled, archived, movedTo, dismissedFailure } = draft.link;
   const isLive = state !== 'binned';
-  const limit = changeLimit(draft.link);
+  const limit = limitOf('change', draft.link);
   return menu({ id: 'link-menu', label: t.link.actions }, () => [
     { label: t.link.open, icon: 'open', run: () => window.open(shortUrl, '_blank', 'noreferrer') },
     readableUrl(shortUrl) !== shortUrl && { label: t.link.copyEncoded, icon: 'copy', run: () => copy(shortUrl) },
@@ -102,7 +103,7 @@ function actionMenu(/** @type {Draft} */ draft) {
       label: t.link.duplicate,
       icon: 'duplicate',
       href: linkTo('links', { duplicate: shortCode, from: domain }),
-      limit: scopeLimit('create'),
+      limit: limitOf('create'),
     },
     isLive && {
       label: enabled ? t.link.disable : t.link.enable,
@@ -126,7 +127,7 @@ function actionMenu(/** @type {Draft} */ draft) {
 
 /** Tells a member why they cannot change someone else's link. */
 function ownerNotice(/** @type {Link} */ link) {
-  if (!may('write') || mayChange(link) || !['edit', 'rules'].includes(currentTab(link))) {
+  if (!may('write') || may('change', link) || !['edit', 'rules'].includes(currentTab(link))) {
     return nothing;
   }
   const { owner, ownerName } = link;
@@ -153,7 +154,7 @@ function notice(/** @type {Draft} */ draft) {
   const { state, broken, movedTo, blockedTargets } = draft.link;
   /** @type {(picture: import('../ui/icons.js').IconName, text: unknown, label: string, remedy: unknown) => unknown} */
   const warning = (picture, text, label, remedy) =>
-    html`<div class="notice warning">${icon(picture)}<p>${text}</p>${unlessLimited(changeLimit(draft.link), label, remedy)}</div>`;
+    html`<div class="notice warning">${icon(picture)}<p>${text}</p>${unlessLimited(limitOf('change', draft.link), label, remedy)}</div>`;
   if (state === 'binned') {
     return warning(
       'bin',

@@ -4,16 +4,15 @@ import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
 import { callJson, get, path } from '../api/client.js';
 import { moment, relative } from '../ui/format.js';
-import { mayChange } from '../api/ownership.js';
+import { limitOf, may } from '../api/permissions.js';
 import { redraw } from '../ui/redraw.js';
 import { lazyRemote } from '../api/lazy-remote.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { allApiKeys, authorName } from '../api/api-keys.js';
-import { may } from '../api/session.js';
 import { changesOf } from './changes.js';
 import { getLink } from './draft.js';
-import { changeLimit, unlessLimited } from '../ui/limits.js';
+import { unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -49,7 +48,7 @@ async function restore(link, version, restored, headers = {}) {
   // The undo is a restore too, which never removes a password, makes a link public or moves it to the trash.
   const isReversible = now.hasPassword === link.hasPassword && now.private === link.private && link.state !== 'binned';
   const text = t.history.restored(version) + (link.hasPassword ? ` ${t.history.keepsPassword}` : '');
-  toast(text, now.version !== link.version && isReversible && mayChange(now) ? { undo } : {});
+  toast(text, now.version !== link.version && isReversible && may('change', now) ? { undo } : {});
 }
 
 /**
@@ -102,7 +101,7 @@ function versionRow(version, before, link, restored) {
       ${
         canRestore
           ? unlessLimited(
-              changeLimit(link),
+              limitOf('change', link),
               t.common.restore,
               html`<button type="button" class="quiet" aria-label=${t.history.restoreVersion(number)}
             @click=${() => restore(link, number, restored).catch(toastError)}>${t.common.restore}</button>`,

@@ -9,9 +9,9 @@ import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { lastListUrl } from '../link-list/query.js';
-import { checkForUsers, mayChange } from '../api/ownership.js';
+import { checkForUsers } from '../api/ownership.js';
+import { may } from '../api/permissions.js';
 import { redraw } from '../ui/redraw.js';
-import { may } from '../api/session.js';
 import { markStale } from '../api/stale.js';
 import { empty, failed, loading } from '../ui/states.js';
 import { statisticsPanel } from '../statistics/panel.js';
@@ -148,7 +148,7 @@ const card = (/** @type {'rules' | 'history'} */ tab, /** @type {unknown} */ con
 function form(/** @type {SavedDraft} */ open, /** @type {boolean} */ isLocked) {
   const tab = currentTab(open.link);
   const results = tab === 'rules' ? testResults(open) : null;
-  const rules = mayChange(open.link)
+  const rules = may('change', open.link)
     ? rulesEditor(open, results)
     : rulesText(open.link.rules, open.link.longUrl, results);
   editor = editor?.draft === open ? editor : new LinkForm(open);
@@ -182,7 +182,7 @@ function tabContent(/** @type {SavedDraft} */ open) {
 }
 
 function page(/** @type {SavedDraft} */ open) {
-  const isLocked = !mayChange(open.link) || open.link.state === 'binned';
+  const isLocked = !may('change', open.link) || open.link.state === 'binned';
   return html`<div class="link-page" @keydown=${saveByKey}>
     ${head(open)} ${tabBar(open)} ${open.link.movedTo ? nothing : form(open, isLocked)} ${tabContent(open)}
     ${isLocked ? nothing : saveBar(open)}

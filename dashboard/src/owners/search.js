@@ -4,8 +4,9 @@ import { allApiKeys } from '../api/api-keys.js';
 import { get } from '../api/client.js';
 import { unaccented } from '../ui/accents.js';
 import { pages } from '../link-list/pages.js';
-import { groupOf, mayChange, maySearchOwners, ownerIcon, ownerLabel } from '../api/ownership.js';
-import { currentUser, may } from '../api/session.js';
+import { groupOf, ownerIcon, ownerLabel } from '../api/ownership.js';
+import { may } from '../api/permissions.js';
+import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
 
 /**
@@ -52,7 +53,7 @@ const ownOwners = among(() => {
 
 /** The enabled users and their groups. @type {Search} */
 const directory = async (search, signal) =>
-  maySearchOwners() ? (await get('owners', { search, limit: LIMIT }, signal)).owners.map(optionOf) : [];
+  may('searchOwners') ? (await get('owners', { search, limit: LIMIT }, signal)).owners.map(optionOf) : [];
 
 /** The owners of the links in the list, who include disabled and deleted users. */
 const listedOwners = among(() =>
@@ -65,18 +66,18 @@ export const activeOwners = inOrder(ownOwners, directory);
 
 /** The owners whose links the user can see. @type {Search} */
 export const currentOwners = (text, signal) =>
-  (currentUser()?.seesOnlyOwnLinks ? ownOwners : inOrder(noOwner('none'), activeOwners, listedOwners))(text, signal);
+  (may('seeOthersLinks') ? inOrder(noOwner('none'), activeOwners, listedOwners) : ownOwners)(text, signal);
 
 /** A member cannot leave a link without an owner. @type {Search} */
 export const newOwners = (text, signal) =>
-  (currentUser()?.changesOnlyOwnLinks ? activeOwners : inOrder(noOwner(null), activeOwners))(text, signal);
+  (may('chooseAnyOwner') ? inOrder(noOwner(null), activeOwners) : activeOwners)(text, signal);
 
 /** A member cannot create a link for someone else. @type {Search} */
-export const ownersOfNewLink = (text, signal) =>
-  (currentUser()?.changesOnlyOwnLinks ? ownOwners : newOwners)(text, signal);
+export const ownersOfNewLink = (text, signal) => (may('chooseAnyOwner') ? newOwners : ownOwners)(text, signal);
 
 /** Returns a warning if a member cannot change the links of this owner, or an empty string. */
-export const giveAwayWarning = (/** @type {string | null} */ owner) => (mayChange({ owner }) ? '' : t.owners.givesAway);
+export const giveAwayWarning = (/** @type {string | null} */ owner) =>
+  may('change', { owner }) ? '' : t.owners.givesAway;
 
 /** @type {Search} */
 async function users(search, signal) {

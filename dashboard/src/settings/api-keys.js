@@ -78,7 +78,7 @@ const list = (/** @type {ApiKeys} */ { secrets, revoked }) =>
 /** @type {import('./view.js').Part} */
 export const apiKeysPart = {
   icon: 'key',
-  scope: 'admin',
+  permission: 'admin',
   show(query) {
     if (query.has('new')) {
       change({ new: null }, { replace: true });

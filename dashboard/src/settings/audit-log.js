@@ -291,7 +291,7 @@ const list = (/** @type {Page} */ found) => html`
 /** @type {import('./view.js').Part} */
 export const auditLogPart = {
   icon: 'history',
-  scope: 'admin',
+  permission: 'admin',
   show(query) {
     filters = new URLSearchParams(query);
     cursors = [];

@@ -108,7 +108,7 @@ async function openForm(/** @type {URLSearchParams} */ query) {
 /** @type {import('./view.js').Part} */
 export const domainsPart = {
   icon: 'globe',
-  scope: 'admin',
+  permission: 'admin',
   // main.js loads the domains when a view opens and when they may be stale.
   show(query, isFromOtherPart) {
     if (query.has('new') || query.has('domain')) {

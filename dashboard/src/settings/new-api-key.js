@@ -3,7 +3,8 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson } from '../api/client.js';
 import { allDomains } from '../api/domains.js';
-import { isSsoOnly, may } from '../api/session.js';
+import { isSsoOnly } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { t } from '../texts.js';
 import { confirmationFields, confirmationOf } from './confirmation.js';
 import { domainsField, domainsOf } from './domains-field.js';

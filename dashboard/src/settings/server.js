@@ -97,7 +97,7 @@ function content(/** @type {ServerInfo} */ server) {
 /** @type {import('./view.js').Part} */
 export const serverPart = {
   icon: 'server',
-  scope: 'admin',
+  permission: 'admin',
   // A finished backup changes the server's status.
   show() {
     features.refresh();

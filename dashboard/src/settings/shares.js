@@ -92,7 +92,7 @@ function list(/** @type {Share[]} */ all) {
 /** @type {import('./view.js').Part} */
 export const sharesPart = {
   icon: 'share',
-  scope: 'write',
+  permission: 'write',
   show: () => void shares.load(),
   refresh: () => shares.refresh(),
   render: () => shares.show(list),

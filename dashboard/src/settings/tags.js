@@ -1,4 +1,4 @@
-// The tag list, where administrators rename and delete tags.
+// The tag list, where editors and administrators rename and delete tags.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { link } from '../route.js';
@@ -101,7 +101,7 @@ function list(/** @type {Found} */ { tags: found, next, wanted }) {
 /** @type {import('./view.js').Part} */
 export const tagsPart = {
   icon: 'tag',
-  scope: 'admin',
+  permission: 'changeTags',
   show: () => void tags.load(),
   refresh: () => tags.refresh(),
   leave() {

@@ -298,7 +298,7 @@ function linkCard(/** @type {Account} */ { name, hasPassword, lastSignInAt, invi
 /** @type {import('./view.js').Part} */
 export const usersPart = {
   icon: 'user',
-  scope: 'admin',
+  permission: 'admin',
   show: () => void reload(),
   refresh: () => page.refresh(),
   leave() {

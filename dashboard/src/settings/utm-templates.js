@@ -6,7 +6,8 @@ import { iconTile } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
-import { templateLimit, utmTemplates } from '../fields/utm-builder.js';
+import { utmTemplates } from '../fields/utm-builder.js';
+import { limitOf } from '../api/permissions.js';
 import { UTM_NAMES } from '../urls/utm.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
 import { Form, InvalidField, textOf } from './form.js';
@@ -81,21 +82,27 @@ const row = (/** @type {Template} */ template, /** @type {number} */ index) =>
       ),
     ),
     actions: rowMenu(index, template.name, () => [
-      { label: t.common.edit, icon: 'edit', run: () => edit(template), limit: templateLimit() },
+      { label: t.common.edit, icon: 'edit', run: () => edit(template), limit: limitOf('changeTemplates') },
       SEPARATOR,
-      { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => remove(template), limit: templateLimit() },
+      {
+        label: t.common.delete,
+        icon: 'bin',
+        isDestructive: true,
+        run: () => remove(template),
+        limit: limitOf('changeTemplates'),
+      },
     ]),
   });
 
 /** @type {import('./view.js').Part} */
 export const utmTemplatesPart = {
   icon: 'campaign',
-  scope: 'write',
+  permission: 'write',
   show: () => void utmTemplates.load(),
   refresh: () => utmTemplates.refresh(),
   action: () =>
     unlessLimited(
-      templateLimit(),
+      limitOf('changeTemplates'),
       t.settings.utm.new,
       addButton(t.settings.utm.new, () => edit(null)),
     ),

@@ -1,4 +1,4 @@
-// The settings view. The user's scopes decide which pages it has. The URL selects the page, as in
+// The settings view. The user's permissions decide which pages it has. The URL selects the page, as in
 // #/settings?part=domains.
 
 import { html, nothing } from '../lib/lit-html.js';
@@ -6,7 +6,7 @@ import { change, route, link } from '../route.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { may } from '../api/session.js';
+import { limitOf, may } from '../api/permissions.js';
 import { t } from '../texts.js';
 import { webhooksPart } from '../webhooks/list.js';
 import { accountPart } from './account.js';
@@ -23,7 +23,7 @@ import { utmTemplatesPart } from './utm-templates.js';
 /**
  * @typedef {object} Part
  * @property {import('../ui/icons.js').IconName} icon
- * @property {'write' | 'admin'} [scope] the scope that the page requires
+ * @property {'write' | 'admin' | 'changeTags'} [permission] what the user must be allowed to do
  * @property {(query: URLSearchParams, isFromOtherPart?: boolean) => void} show called when the part opens and whenever
  *   its parameters change
  * @property {() => unknown} [action] the button beside the heading
@@ -55,8 +55,8 @@ let shown = null;
 
 /** The server page is hidden if the server does not provide its endpoint. */
 function isAvailable(/** @type {PartName} */ name) {
-  const { scope } = PARTS[name];
-  return (!scope || may(scope)) && !(name === 'server' && serverInfo.isMissing);
+  const { permission } = PARTS[name];
+  return (!permission || may(permission)) && !(name === 'server' && serverInfo.isMissing);
 }
 
 /** @returns {PartName | null} null if the page is unknown or not available */
@@ -90,10 +90,10 @@ const page = (/** @type {PartName} */ name) => html`<div class="part-head">
 
 function unavailable() {
   const name = NAMES.find((each) => each === route().query.get('part'));
-  const scope = name && PARTS[name].scope;
-  const reason = scope && !may(scope) ? t.limits[scope] : '';
+  const permission = name && PARTS[name].permission;
+  const reason = permission && limitOf(permission);
   return html`<div class="part-head">
-      <div><h2 id="part" tabindex="-1">${reason ? t.common.forbidden : t.common.notFound}</h2>${reason ? html`<p>${reason}</p>` : nothing}</div>
+      <div><h2 id="part" tabindex="-1">${reason ? t.common.forbidden : t.common.notFound}</h2>${reason ? html`<p>${reason()}</p>` : nothing}</div>
     </div>
     <p><a href=${link('settings')}>${t.settings.parts.account}</a></p>`;
 }

@@ -1,7 +1,7 @@
 // Finds the period that covers every click.
 
 import { Problem } from '../api/client.js';
-import { currentUser, isLimitedToDomains } from '../api/session.js';
+import { isLimitedToDomains, isLimitedToTags } from '../api/permissions.js';
 import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
 import { isTooLarge } from './job.js';
@@ -16,7 +16,7 @@ import { ALL_TIME, FIRST_DAY, inDays, relativePeriod, setAllTimeStart, today } f
 
 /** A link can join a tag or a domain after its first click, which their estimates then lack. */
 const canGainLinks = (/** @type {Subject} */ { tag, domain, orphans }) =>
-  !orphans && !!(tag || domain || isLimitedToDomains() || currentUser()?.tags.length);
+  !orphans && !!(tag || domain || isLimitedToDomains() || isLimitedToTags());
 
 /** Returns the days of the first period that has clicks, if there is one. */
 function firstPeriod(/** @type {Api.Statistics} */ { periods }, /** @type {string} */ lastDay) {

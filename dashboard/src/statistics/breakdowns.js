@@ -3,7 +3,8 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
 import { change, link } from '../route.js';
-import { hasFeature, may } from '../api/session.js';
+import { hasFeature } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { geoipAttribution } from './attribution.js';

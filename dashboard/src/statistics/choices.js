@@ -3,7 +3,8 @@
 import { get } from '../api/client.js';
 import { domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
-import { isInCluster, may } from '../api/session.js';
+import { isInCluster } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { selectedDomain } from '../route.js';
 import { unlessTooLarge } from './job.js';
 import { keepResult, keptResult } from './job-results.js';

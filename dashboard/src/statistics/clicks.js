@@ -13,13 +13,12 @@ import { loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { getInZone } from '../api/zone.js';
-import { attempt } from '../ui/limits.js';
+import { may } from '../api/permissions.js';
 import { countedLine } from './accuracy.js';
 import { geoipAttribution } from './attribution.js';
 import { Job, unlessTooLarge } from './job.js';
 import { jobControl, jobOffer } from './job-control.js';
 import { forgetResults, keepResult, keptResult } from './job-results.js';
-import { visitorDeletionLimit } from './limits.js';
 import { nameOf } from './names.js';
 import { dayOf } from './period.js';
 
@@ -229,9 +228,9 @@ const list = (/** @type {Click[]} */ clicks, /** @type {() => void} */ whenDelet
           <span class="what">${what(click)}</span>
           <span class="soft">${about(click)}</span>
           ${
-            click.visitor && click.time
-              ? html`<button type="button" class="bare" title=${visitorDeletionLimit() || t.statistics.deleteVisitor} aria-label=${t.statistics.deleteVisitor}
-                @click=${() => attempt(visitorDeletionLimit(), () => deleteVisitor(click, whenDeleted))}>${icon('bin')}</button>`
+            click.visitor && click.time && may('deleteVisitor')
+              ? html`<button type="button" class="bare" title=${t.statistics.deleteVisitor} aria-label=${t.statistics.deleteVisitor}
+                @click=${() => deleteVisitor(click, whenDeleted)}>${icon('bin')}</button>`
               : nothing
           }
         </li>`,

@@ -44,9 +44,10 @@ function matching(/** @type {Subject[]} */ subjects, /** @type {string} */ text)
  * @param {(subject: Subject) => unknown} options.pick
  * @param {(subject: Subject) => boolean} options.isOffered
  * @param {Subject[]} [options.first] further offers, at the top of the list
+ * @param {string | undefined} [options.owner] restricts the search for links
  * @param {boolean} [options.staysOpen] whether the list is always shown
  */
-export function createPicker({ id, label, pick, isOffered, first = [], staysOpen = false }) {
+export function createPicker({ id, label, pick, isOffered, first = [], owner, staysOpen = false }) {
   /** The search text, or null while the picker is closed. @type {string | null} */
   let typed = null;
   /** The links that the search has found. @type {Subject[] | null} */
@@ -80,7 +81,7 @@ export function createPicker({ id, label, pick, isOffered, first = [], staysOpen
     request = new AbortController();
     const { signal } = request;
     try {
-      const query = { search: typed?.trim(), domain: selectedDomain(), limit: MAX_LINKS, partialUrl: true };
+      const query = { search: typed?.trim(), domain: selectedDomain(), owner, limit: MAX_LINKS, partialUrl: true };
       const { links } = await get('links', query, signal);
       found = links.map((link) => ({ code: link.shortCode, domain: link.domain, link }));
       error = '';

@@ -10,7 +10,7 @@ import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { breakable } from '../fields/names.js';
 import { following } from './following.js';
-import { scopeLimit, explain } from '../ui/limits.js';
+import { may } from '../api/permissions.js';
 import { countDestinations } from './destinations.js';
 import { destinationName, nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
@@ -135,10 +135,9 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
   const name = `${readableHost(domain ?? '')}/${code}`;
   const label = t.common.labelled(t.statistics.createThisLink, name);
   const content = html`${icon('add')}${t.statistics.create}`;
-  const limit = scopeLimit('create');
-  const action = limit
-    ? html`<button type="button" class="button quiet" aria-label=${label} @click=${() => explain(limit)}>${content}</button>`
-    : html`<a class="button quiet" href=${link('links', { new: true, code, domain })} aria-label=${label}>${content}</a>`;
+  const action = may('create')
+    ? html`<a class="button quiet" href=${link('links', { new: true, code, domain })} aria-label=${label}>${content}</a>`
+    : nothing;
   return { name, ...(domain && { label: shortLink(domain, code) }), action };
 }
 

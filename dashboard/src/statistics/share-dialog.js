@@ -15,8 +15,8 @@ import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { hasNoLinks, isDistinct } from './choices.js';
 import { parametersOf } from './compared.js';
-import { attempt } from '../ui/limits.js';
-import { groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limits.js';
+import { explain } from '../ui/limits.js';
+import { limitOf, may } from '../api/permissions.js';
 import { ALL_TIME, fixedPeriod, isCalendarPeriod, relativePeriod, sharedPeriodName } from './period.js';
 import { createPicker } from './picker.js';
 import { campaignOf, filtersOf } from './query.js';
@@ -42,11 +42,11 @@ export function shareButton(choice, shown, query) {
   if (choice.code ? !shown : !subject && hasNoLinks()) {
     return nothing;
   }
-  const ofSubject = shown ? linkSharingLimit(shown) : subject ? groupSharingLimit(subject) : writeLimit();
-  const limit = choice.orphans ? t.statistics.limits.shareOrphans : ofSubject;
-  const open = () => (subject ? openShareDialog(subject, query) : askForSubject(query));
-  return html`<button type="button" class="quiet" title=${titleOf(limit)} @click=${() => attempt(limit, open)}
-    >${icon('share')}<span class="optional">${words.button}</span></button>`;
+  const ofSubject = shown ? limitOf('shareLink', shown) : subject ? limitOf('shareGroup', subject) : limitOf('share');
+  const limit = choice.orphans ? () => t.statistics.limits.shareOrphans : ofSubject;
+  const open = () => (limit ? explain(limit) : subject ? openShareDialog(subject, query) : askForSubject(query));
+  return html`<button type="button" class=${limit ? 'quiet locked' : 'quiet'} @click=${open}
+    >${icon(limit ? 'lock' : 'share')}<span class="optional">${words.button}</span></button>`;
 }
 
 const publicDomains = () => (allDomains.value ?? []).filter((domain) => !domain.private).map(({ name }) => name);
@@ -54,22 +54,24 @@ const publicDomains = () => (allDomains.value ?? []).filter((domain) => !domain.
 /** A share of all links names the domains that are public now, so it needs what a share of one of them needs. */
 function mayShare(/** @type {Reference} */ subject) {
   const [domain] = publicDomains();
-  return Object.keys(subject).length > 0 ? !groupSharingLimit(subject) : !!domain && !groupSharingLimit({ domain });
+  return Object.keys(subject).length > 0 ? may('shareGroup', subject) : !!domain && may('shareGroup', { domain });
 }
 
-/** Offers all links, single links, and the tags, campaigns and domains that the user may share. */
+/** Offers the links, tags, campaigns and domains that the user may share. */
 async function askForSubject(/** @type {URLSearchParams} */ query) {
   /** @type {ReturnType<typeof createPicker> | undefined} */
   let picker;
+  const sharesGroups = may('shareGroup', {});
   /** @type {Reference | null} */
   const subject = await openDialog(words.title, (close) => {
     picker ??= createPicker({
       id: 'shared-subject',
-      label: words.find,
+      label: sharesGroups ? words.find : words.findOwn,
+      owner: sharesGroups ? undefined : 'mine',
       staysOpen: true,
       first: [{}],
-      isOffered: (each) => !!each.link || (mayShare(each) && isDistinct(each)),
-      pick: (each) => attempt(each.link ? linkSharingLimit(each.link) : '', () => close(each)),
+      isOffered: (each) => (each.link ? may('shareLink', each.link) : mayShare(each) && isDistinct(each)),
+      pick: close,
     });
     return html`<div class="share-subject">${picker()}</div>`;
   });

@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { icon } from '../ui/icons.js';
 import { link } from '../route.js';
-import { may } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { hasNoLinks, loadChoices } from './choices.js';
@@ -11,8 +11,6 @@ import { comparisonUrl, parametersOf } from './compared.js';
 import { comparison } from './comparison.js';
 import { apply, withoutFilters } from './filters.js';
 import { following } from './following.js';
-import { attempt } from '../ui/limits.js';
-import { orphansLimit } from './limits.js';
 import { statisticsPanel } from './panel.js';
 import { createPicker } from './picker.js';
 import { referenceOf, subjectOf, subjectText } from './subject.js';
@@ -46,8 +44,8 @@ const picker = createPicker({
   id: 'picker',
   label: t.statistics.scope,
   first: [{}, { orphans: true }],
-  isOffered: ({ code, domain }) => !!code || !domain,
-  pick: (subject) => attempt(subject.orphans ? orphansLimit() : '', () => choose(subject)),
+  isOffered: ({ code, domain, orphans }) => (orphans ? may('seeUnmatchedVisits') : !!code || !domain),
+  pick: choose,
 });
 
 function scopeField() {

@@ -2,7 +2,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { route } from '../route.js';
-import { may } from '../api/session.js';
+import { may } from '../api/permissions.js';
 import { card } from '../settings/cards.js';
 import { navigation } from '../settings/view.js';
 import { empty } from '../ui/states.js';

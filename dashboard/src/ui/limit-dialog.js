@@ -7,7 +7,7 @@ import { openDialog } from './dialogs.js';
 export function showLimit(/** @type {import('./limits.js').Limit} */ limit) {
   void openDialog(
     t.limits.title,
-    (close) => html`<p>${typeof limit === 'string' ? limit : limit()}</p>
+    (close) => html`<p>${limit && limit()}</p>
       <div class="actions"><button type="button" @click=${() => close(null)}>${t.limits.ok}</button></div>`,
   );
 }

@@ -67,7 +67,7 @@ const list = (/** @type {Webhook[]} */ all) =>
 /** @type {import('../settings/view.js').Part} */
 export const webhooksPart = {
   icon: 'webhook',
-  scope: 'admin',
+  permission: 'admin',
   show(query) {
     const id = query.get('webhook') || undefined;
     if (id !== selected?.id) {

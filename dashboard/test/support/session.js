@@ -1,4 +1,23 @@
-// Ends the session of a page at a defined moment.
+// Starts the session of a page, and ends it at a defined moment.
+
+/**
+ * Invites a user, and signs the page in as them.
+ *
+ * @param {import('playwright-core').Page} page
+ * @param {import('./server.js').Goto} server
+ * @param {string} name
+ * @param {Api.User['role']} role
+ * @returns {Promise<Api.User>}
+ */
+export async function signInAsNewUser(page, server, name, role) {
+  const user = await server.call('POST', 'users', { name, email: `${name.toLowerCase()}@example.org`, role });
+  const invitation = new URLSearchParams(new URL(user.invitationUrl).hash.slice(1)).get('invitation');
+  await page.request.post('/-/api/v1/session', {
+    headers: { Origin: server.url },
+    data: { invitation, password: 'a long passphrase' },
+  });
+  return user;
+}
 
 /**
  * Ends the session when the page sends its next change. If it ended earlier, a background request could notice that

@@ -21,6 +21,7 @@ export const common = {
       'Der Link wurde möglicherweise erstellt, aber die Datenbank hat nicht rechtzeitig geantwortet. Ein erneuter Versuch erstellt ihn nicht doppelt.',
     otherNetwork: 'Das Dashboard ist aus Ihrem Netzwerk nicht erreichbar.',
     notFound: 'Seite nicht gefunden',
+    demoted: 'Ihre Berechtigungen wurden geändert und erlauben das nicht mehr. Wenden Sie sich an einen Administrator.',
     notLoaded: 'Ein Teil des Dashboards konnte nicht geladen werden. Laden Sie die Seite neu.',
     takeover: {
       title: (count) => (count === 1 ? 'Bereits genutzte URL übernehmen?' : 'Bereits genutzte URLs übernehmen?'),

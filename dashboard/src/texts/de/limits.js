@@ -15,6 +15,7 @@ export const limits = {
     notOwner:
       'Mitglieder können nur eigene Links und die ihrer Gruppen ändern. Fragen Sie den Eigentümer, einen Bearbeiter oder einen Administrator.',
     handOver: 'Nur Bearbeiter und Administratoren können alle Links eines Eigentümers übergeben.',
+    tags: 'Die Tags gelten für alle Benutzer. Deshalb können nur Bearbeiter und Administratoren mit Zugriff auf alle Links sie umbenennen oder löschen.',
     utmTemplates:
       'Die UTM-Vorlagen gelten für alle Benutzer. Deshalb können nur Bearbeiter und Administratoren mit Zugriff auf alle Links sie ändern.',
     export:

@@ -20,6 +20,7 @@ export const common = {
       'The link may have been created, but the database did not respond in time. Trying again here does not create it twice.',
     otherNetwork: 'The dashboard is not available from your network.',
     notFound: 'Page not found',
+    demoted: 'Your permissions have changed, and no longer allow this. Ask an admin for access.',
     notLoaded: 'A part of the dashboard could not be loaded. Reload the page.',
     takeover: {
       title: (/** @type {number} */ count) => `Take over ${count === 1 ? 'a URL that is' : 'URLs that are'} in use?`,

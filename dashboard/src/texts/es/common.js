@@ -23,6 +23,7 @@ export const common = {
       'Puede que el enlace se haya creado, pero la base de datos no respondió a tiempo. Si lo reintentas aquí, no se creará dos veces.',
     otherNetwork: 'El panel de control no está disponible desde tu red.',
     notFound: 'Página no encontrada',
+    demoted: 'Tus permisos han cambiado y ya no permiten hacer esto. Pide acceso a un administrador.',
     notLoaded: 'No se ha podido cargar una parte del panel de control. Vuelve a cargar la página.',
     takeover: {
       title: (n) => (n === 1 ? '¿Ocupar una URL que ya está en uso?' : '¿Ocupar varias URL que ya están en uso?'),

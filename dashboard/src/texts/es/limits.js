@@ -15,6 +15,7 @@ export const limits = {
     notOwner:
       'Los miembros solo pueden cambiar sus enlaces y los de sus grupos. Consulta al propietario, a un editor o a un administrador.',
     handOver: 'Solo los editores y los administradores pueden transferir todos los enlaces de un propietario.',
+    tags: 'Las etiquetas son comunes a todos, por lo que solo pueden renombrarlas o eliminarlas los editores y administradores con acceso a todos los enlaces.',
     utmTemplates:
       'Las plantillas UTM son comunes a todos, por lo que solo pueden cambiarlas los editores y administradores con acceso a todos los enlaces.',
     export:

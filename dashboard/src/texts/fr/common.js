@@ -23,6 +23,7 @@ export const common = {
       'Le lien a peut-être été créé, mais la base de données n’a pas répondu à temps. Réessayer ici ne le créera pas en double.',
     otherNetwork: 'Le tableau de bord n’est pas accessible depuis votre réseau.',
     notFound: 'Page introuvable',
+    demoted: 'Vos autorisations ont changé et ne permettent plus cette action. Demandez l’accès à un administrateur.',
     notLoaded: 'Une partie du tableau de bord n’a pas pu être chargée. Actualisez la page.',
     takeover: {
       title: (n) => (n === 1 ? 'Reprendre une URL déjà utilisée ?' : 'Reprendre des URL déjà utilisées ?'),

@@ -13,6 +13,7 @@ export const limits = {
     notOwner:
       'Les membres ne peuvent modifier que leurs liens et ceux de leurs groupes. Adressez-vous au propriétaire, à un éditeur ou à un administrateur.',
     handOver: 'Seuls les éditeurs et les administrateurs peuvent transférer tous les liens d’un propriétaire.',
+    tags: 'Les tags sont communs à tous. Seuls les éditeurs et les administrateurs ayant accès à tous les liens peuvent les renommer ou les supprimer.',
     utmTemplates:
       'Les modèles UTM sont communs à tous. Seuls les éditeurs et les administrateurs ayant accès à tous les liens peuvent les modifier.',
     export:

@@ -20,6 +20,7 @@ export const common = {
     mayBeCreated: '链接可能已创建，但数据库未及时响应。在此重试不会重复创建。',
     otherNetwork: '无法从您的网络访问管理面板。',
     notFound: '未找到页面',
+    demoted: '您的权限已变更，无法再执行此操作。请向管理员申请权限。',
     notLoaded: '管理面板的部分内容加载失败，请刷新页面。',
     takeover: {
       title: (_count) => '要接管已在使用的网址吗？',
