@@ -27,9 +27,10 @@ const button = (/** @type {Page} */ page, /** @type {string} */ name) =>
 const textsOf = async (/** @type {Locator} */ all) =>
   (await all.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim());
 
-/** Loads a page anew, so that no control of the previous one is left. */
+/** Opens a page by way of the settings, so that no control of the previous one is left. */
 async function open(/** @type {Page} */ page, /** @type {string} */ at) {
-  await page.goto('about:blank');
+  await page.goto('/-/#/settings');
+  await page.getByText('Signed in as').waitFor();
   await page.goto(`/-/#/${at}`);
 }
 
@@ -128,6 +129,7 @@ for (const [name, role, browserTest] of /** @type {const} */ ([
 
         await page.locator('#single-clicks').click();
         await page.locator('.clicks li').first().waitFor();
+        await page.evaluate(() => scrollTo(0, 0));
         assert.deepEqual(await axeViolations(page), []);
         const deletions = page.getByRole('button', { name: 'Delete this visitor’s clicks' });
         if (editsAll && !IS_CLUSTER) {
