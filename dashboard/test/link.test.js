@@ -545,3 +545,14 @@ browserTest(
     assert.equal(await page.locator('.link-head img').count(), 0);
   },
 );
+
+browserTest('Ctrl+S saves a tag that is still being typed', async ({ page, server }) => {
+  await server.add({ shortCode: 'typing', longUrl: 'https://example.org/typing' });
+  await open(page, 'typing');
+  const tags = page.getByRole('combobox', { name: 'Tags' });
+  await tags.fill('unfinished');
+  await tags.press('Control+s');
+  await saved(page);
+  assert.deepEqual((await server.call('GET', 'links/typing')).tags, ['unfinished']);
+  assert.ok(await tags.evaluate((input) => input === document.activeElement));
+});

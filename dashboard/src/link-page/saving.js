@@ -105,6 +105,10 @@ function discard(/** @type {Draft} */ draft) {
 export function saveByKey(/** @type {KeyboardEvent} */ event) {
   if ((event.ctrlKey || event.metaKey) && event.key === 's') {
     event.preventDefault();
+    // Like a click on Save, this leaves the field first, which turns the text in the tag input into a tag.
+    const field = /** @type {HTMLElement} */ (event.target);
+    field.blur();
+    field.focus({ preventScroll: true });
     form()?.requestSubmit();
   }
 }
