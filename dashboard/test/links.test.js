@@ -70,7 +70,7 @@ browserTest(
   'Enter creates a link, copies it, and shows it on a card with Undo',
   async ({ page, server }) => {
     await count(page, '3,000 links').waitFor();
-    await search(page, 'example.org/page/2999', '1 link');
+    await search(page, 'https://example.org/page/2999', '1 link');
     await page.getByText('Existing links to this URL').waitFor();
     await search(page, 'example.org/enter', '3,000 links');
     assert.equal(await page.getByText('Existing links to this URL').count(), 0);
@@ -569,4 +569,35 @@ browserTest('without a connection the list says so, and can be tried again', asy
   await page.unroute('**/-/api/v1/links?*');
   await page.getByRole('button', { name: 'Try again' }).click();
   await row(page, 'page-2999').waitFor();
+});
+
+browserTest('the offer to select all links stays until all are selected', async ({ page, server }) => {
+  const offer = page.getByRole('button', { name: 'Select all matching links' });
+  await server.add(...Array.from({ length: 400 }, (_, index) => ({ longUrl: `https://many.example/${index}` })));
+  await page.goto('/-/#/links?search=many.example');
+  await page.getByText('400 links').waitFor();
+  await page.locator('#select-all').check();
+  await page.mouse.wheel(0, 100_000);
+  await page.locator('#select-all:indeterminate').waitFor();
+  await offer.click();
+  await page.getByText('400 links selected').waitFor();
+  await Promise.all([page.waitForResponse(/v1\/links\?.*days=/), chooseForSelection(page, 'More', 'Disable')]);
+  await page.getByText('400 links disabled').waitFor();
+  await page.getByText('400 links selected').waitFor();
+  assert.equal(await offer.count(), 0);
+});
+
+browserTest('Enter opens the link whose destination is typed as the list shows it', async ({ page, server }) => {
+  await server.add(
+    { shortCode: 'doors', longUrl: 'https://www.shop.example/t%C3%BCren' },
+    { shortCode: 'red-doors', longUrl: 'https://www.shop.example/t%C3%BCren/rot%E2%80%AE%2F' },
+  );
+  await field(page).fill('shop.example/tür');
+  await row(page, 'red-doors').getByText('shop.example/türen/rot%E2%80%AE%2F').waitFor();
+  await page.keyboard.press('Enter');
+  await page.locator('.link-list :focus').waitFor();
+  await field(page).fill('shop.example/türen');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/link\?code=doors$/);
+  assert.equal((await server.call('GET', 'links?search=shop.example')).links.length, 2);
 });

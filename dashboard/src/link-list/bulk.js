@@ -15,8 +15,8 @@ import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { deletePermanently, dismissMarks, keepFocus, progress, restore, trash } from './actions.js';
 import { ownDomains } from '../fields/choices.js';
-import { loadAll, pages } from './pages.js';
-import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
+import { loadAll } from './pages.js';
+import { canSelectRest, clearSelection, selectedLinks, selectLoaded } from './selection.js';
 import { qrCodesItem } from './tools.js';
 import { lockedButton } from '../ui/limits.js';
 
@@ -62,13 +62,12 @@ export function bulkBar() {
     void tagInput.load();
   }
   const links = selectedLinks();
-  const isAll = links.length === pages.links.length && pages.next !== null;
   const own = links.filter((link) => may('change', link));
   const readOnly = may('write') ? links.length - own.length : 0;
   return html`<span class="count"><span role="status">${t.links.selected(links.length)}${
     readOnly > 0 ? html` <span class="read-only">${t.links.readOnly(readOnly)}</span>` : nothing
   }</span>
-      ${isAll ? html`<button type="button" class="bare link-like" @click=${selectRest}>${t.links.selectRest}</button>` : nothing}</span>
+      ${canSelectRest() ? html`<button type="button" class="bare link-like" @click=${selectRest}>${t.links.selectRest}</button>` : nothing}</span>
     <div class="bulk-actions">
       ${own.length > 0 ? changeButtons(own) : lockedButtons(links)}
       ${moreMenu(links, own)}

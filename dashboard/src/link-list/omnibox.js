@@ -1,11 +1,11 @@
 // The input above the link list. Entering a URL creates a short link, and entering any other text searches the list.
 
 import { BASE_PATH } from '../base-path.js';
-import { change, route } from '../route.js';
+import { change, go, route } from '../route.js';
 import { Problem } from '../api/client.js';
 import { defaultHost, domainLabel, domainNames } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
-import { number } from '../ui/format.js';
+import { number, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
@@ -15,13 +15,13 @@ import { may } from '../api/permissions.js';
 import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { insertedText, isList } from '../fields/url-fields.js';
-import { findUrls, hasSeveralUrls, isBareName, isUrl, linesOf } from '../urls/parse.js';
+import { findUrls, hasSeveralUrls, isUrl, lacksScheme, linesOf } from '../urls/parse.js';
 import { chosenDomain, whenDomainsLoaded } from '../fields/choices.js';
 import { openCreateDialog } from '../create-dialog/open.js';
 import { createLinks, failureList, lineList, MAX_BATCH, reasonOf } from '../create-dialog/creation.js';
 import { fetchFirstPage } from './page-requests.js';
 import { pages, whenOpened } from './pages.js';
-import { listQuery } from './query.js';
+import { listQuery, pageOf } from './query.js';
 import { showResult } from './result.js';
 import { moveBy } from './rows.js';
 
@@ -59,8 +59,8 @@ const urlsToShorten = () => (isBatch() ? findUrls(text).urls : canCreate() ? [te
 
 export const holdsUrls = () => isBatch() || canCreate();
 
-/** Whether the input is a name such as "example.com" that existing links may match. Enter then searches. */
-const isSearchForName = () => searched !== '' && !isBatch() && isBareName(text);
+/** Whether the input is a URL such as "example.com/docs" that existing links may match. Enter then searches. */
+const isSearchForUrl = () => searched !== '' && !isBatch() && lacksScheme(text);
 
 /** Joins multiline text into one line. If the text is a list that contains URLs, only the URLs are kept. */
 function flatten(/** @type {string} */ inserted) {
@@ -131,17 +131,30 @@ async function hasMatches(/** @type {string} */ url, /** @type {AbortSignal} */ 
 async function submit(/** @type {SubmitEvent} */ event) {
   event.preventDefault();
   const entered = text;
-  if (urlsToShorten().length === 0 || isBareName(text)) {
+  if (urlsToShorten().length === 0 || (canCreate() && lacksScheme(text))) {
     await search();
     await whenOpened();
   }
   if (text !== entered) {
     return;
   }
-  if (urlsToShorten().length === 0 || isSearchForName()) {
-    moveBy(0);
+  if (urlsToShorten().length === 0 || isSearchForUrl()) {
+    goToMatch();
   } else {
     await shorten();
+  }
+}
+
+/**
+ * Opens the only link whose destination is the text, or else moves the focus into the list. A host name with several
+ * matches is a search for all of them.
+ */
+function goToMatch() {
+  const [link, another] = pages.links.filter(({ longUrl }) => readable(longUrl) === text.trim());
+  if (link && !another && (text.includes('/') || pages.links.length === 1)) {
+    go(pageOf(link));
+  } else {
+    moveBy(0);
   }
 }
 
@@ -238,8 +251,8 @@ function help(/** @type {string[]} */ urls) {
     return nothing;
   }
   const hasListedMatches = pages.query.get('search') === text.trim() && pages.links.length > 0;
-  return html`<p class="hint">${withMarkup(isSearchForName() ? t.links.enterSearchesOn : t.links.enterShortensOn, host)}
-    ${hasListedMatches && !isSearchForName() ? t.links.matchesBelow : nothing}</p>`;
+  return html`<p class="hint">${withMarkup(isSearchForUrl() ? t.links.enterSearchesOn : t.links.enterShortensOn, host)}
+    ${hasListedMatches && !isSearchForUrl() ? t.links.matchesBelow : nothing}</p>`;
 }
 
 function skippedText() {

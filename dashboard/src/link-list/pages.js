@@ -98,6 +98,7 @@ export const loadMore = () => load(pages.next, Math.min(Math.max(pages.links.len
 
 /** Loads all links of the list, up to {@link MAX_LINKS}. */
 export async function loadAll() {
+  await loading;
   while (canLoadMore()) {
     await load(pages.next, LARGEST_PAGE);
   }
@@ -191,7 +192,8 @@ async function fetchAgain(/** @type {Link[]} */ before, /** @type {AbortSignal} 
       ({ next, query, accuracy } = page);
     } while (next !== null && links.length < count);
   };
-  await fetchUpTo(Math.max(before.length, FIRST_PAGE));
+  // A full page can have a cursor although no link follows, so a complete list is read beyond its end.
+  await fetchUpTo(Math.max(before.length + (pages.next ? 0 : FIRST_PAGE), FIRST_PAGE));
   const known = new Set(before.map(keyOf));
   const added = Math.min(links.filter((link) => !known.has(keyOf(link))).length, LARGEST_PAGE);
   const last = before.at(-1);

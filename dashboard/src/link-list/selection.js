@@ -1,7 +1,8 @@
 // The selection in the link list.
 
 import { redraw } from '../ui/redraw.js';
-import { keyOf, pages } from './pages.js';
+import { keyOf, MAX_LINKS, pages } from './pages.js';
+import { total } from './total.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -10,6 +11,9 @@ let selected = new Set();
 
 /** The link where a Shift-click range starts. It is stored by ID, because a reload can move it to another row. */
 let anchor = '';
+
+/** Whether the user has asked for the whole list, of which only the loaded links were selected. */
+let wantsAll = false;
 
 /** Caches the selected links, so that a long list is not filtered on every render. */
 let found = { links: pages.links, selected, result: pages.links };
@@ -24,6 +28,13 @@ export function selectedLinks() {
 }
 
 export const countSelected = () => selectedLinks().length;
+
+/** Whether the user has selected every link that was loaded at the time, and further links can be selected. */
+export function canSelectRest() {
+  const count = countSelected();
+  const hasMore = pages.next !== null && count < MAX_LINKS && !(total?.isExact && total.count === count);
+  return count === pages.links.length ? hasMore : wantsAll;
+}
 
 /**
  * Toggles the selection of a link.
@@ -46,11 +57,13 @@ export function toggle(index, isRange) {
     selected[wanted ? 'add' : 'delete'](keyOf(link));
   }
   anchor = keyOf(chosen);
+  wantsAll = false;
   redraw();
 }
 
 export function selectLoaded() {
   selected = new Set(pages.links.map(keyOf));
+  wantsAll = true;
   redraw();
 }
 
@@ -62,5 +75,6 @@ export function deselectUnlisted() {
 export function clearSelection() {
   selected = new Set();
   anchor = '';
+  wantsAll = false;
   redraw();
 }

@@ -9,6 +9,7 @@ import { ownerLabel } from '../api/ownership.js';
 import { forwardingText } from '../link-editor/path-forwarding.js';
 import { t } from '../texts.js';
 import { ruleText } from '../fields/conditions.js';
+import { readablePath } from '../urls/international.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -23,7 +24,9 @@ function textsOf(/** @type {Link} */ link, /** @type {Name} */ name) {
   const values = name === 'rules' ? link.rules.map(ruleText) : [link[name] ?? ''].flat().map(String);
   return values
     .filter((text) => text)
-    .map((text) => (name === 'validSince' || name === 'validUntil' ? moment(text) : text));
+    .map((text) =>
+      name === 'validSince' || name === 'validUntil' ? moment(text) : name.endsWith('Url') ? readablePath(text) : text,
+    );
 }
 
 /** Describes how one field changed, or returns an empty list if it did not. */

@@ -6,6 +6,7 @@ import { groupOf } from '../api/ownership.js';
 import { fieldTexts } from '../fields/link-fields.js';
 import { moment } from '../ui/format.js';
 import { t } from '../texts.js';
+import { readablePath } from '../urls/international.js';
 import { nameOf } from './field-names.js';
 
 /**
@@ -34,6 +35,8 @@ const list = (/** @type {RegExp} */ separator) => (/** @type {string} */ text) =
 
 /** Formats the values that are not shown as the CSV export spells them. @type {Record<string, (text: string) => string>} */
 const FORMATS = {
+  longUrl: readablePath,
+  expiredUrl: readablePath,
   validSince: moment,
   validUntil: moment,
   tags: list(/,/),

@@ -2,6 +2,7 @@
 
 import { locale, t } from '../texts.js';
 import { number } from '../numbers.js';
+import { readablePath } from '../urls/international.js';
 
 const short = new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 });
 const days = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
@@ -56,9 +57,11 @@ export function size(/** @type {number} */ bytes) {
   }).format(bytes / 1000 ** step);
 }
 
-/** Strips the scheme, "www." and a bare trailing slash from a URL. */
+/** Strips the scheme, "www." and a bare trailing slash from a URL, and shows its letters as an address bar does. */
 export const readable = (/** @type {string} */ url) =>
-  url.replace(/^https?:\/\/(www\.)?/, '').replace(/^([^/?#]+)\/$/, '$1');
+  readablePath(url)
+    .replace(/^https?:\/\/(www\.)?/, '')
+    .replace(/^([^/?#]+)\/$/, '$1');
 
 /** Converts an API timestamp, which may be empty, to a datetime-local input value in the user's time zone. */
 export function toLocal(/** @type {string} */ time) {

@@ -1,5 +1,5 @@
-// Shows this server's domains and short URLs as people type them. Never use it for another site's host, which could
-// then pass for a familiar one.
+// Shows domains and URLs as people type them. Never decode another site's host, which could then pass for a familiar
+// one.
 
 /** Decodes the part of a label after "xn--", as in RFC 3492, section 6.2. */
 function decodePunycode(/** @type {string} */ label) {
@@ -51,8 +51,10 @@ function decodeVisible(/** @type {string} */ escapes) {
   }
 }
 
-/** Returns a short URL with its host and code in Unicode. Escaped ASCII characters stay escaped. */
+/** Returns any URL with its path, query and fragment in Unicode. Escaped ASCII characters stay escaped. */
+export const readablePath = (/** @type {string} */ url) =>
+  url.replace(/^([^/]*\/\/[^/?#]*)|(%[89a-f][\da-f])+/gi, (part, origin) => origin ?? decodeVisible(part));
+
+/** Returns a short URL with its host and code in Unicode. */
 export const readableUrl = (/** @type {string} */ url) =>
-  url
-    .replace(/(?<=^(?:https?:\/\/)?)[^/]+(?=\/[^/]|\/?$)/, readableHost)
-    .replace(/(%[89a-f][\da-f])+/gi, decodeVisible);
+  readablePath(url.replace(/(?<=^(?:https?:\/\/)?)[^/]+(?=\/[^/]|\/?$)/, readableHost));

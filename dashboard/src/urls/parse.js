@@ -38,8 +38,8 @@ export function isUrl(text, own) {
   return !isFileName && [WITH_SCHEME, WITH_HOST, LOCAL].some((form) => form.test(bare));
 }
 
-/** Whether a URL is only a host name, such as "example.com". Users also type those to search. */
-export const isBareName = (/** @type {string} */ url) => !/[/:?#]/.test(url);
+/** Whether a URL is written as the list shows it, such as "example.com/docs". Users also type those to search. */
+export const lacksScheme = (/** @type {string} */ url) => !WITH_SCHEME.test(url.replace(AROUND, ''));
 
 /** Removes the quotes or brackets around a URL. If the URL has none at its start, those at its end are part of it. */
 export const unwrap = (/** @type {string} */ url) => (url.search(AROUND) === 0 ? url.replace(AROUND, '') : url);
