@@ -110,3 +110,12 @@ browserTest('a CNAME record has an alternative, because the domain may be an ape
   await page.getByText('CNAME', { exact: true }).waitFor();
   await page.getByText('add an A record with the IP address of go.example.org instead').waitFor();
 });
+
+browserTest('the list shows when the expired links of a domain are trashed', async ({ page, server }) => {
+  await server.call('POST', 'domains', { name: 'brief.example', expiredDays: 30 });
+  await server.call('POST', 'domains', { name: 'lasting.example', expiredDays: 0 });
+  await page.goto('/-/#/settings?part=domains');
+  const row = (/** @type {string} */ hasText) => page.getByRole('listitem').filter({ hasText });
+  await row('brief.example').getByText('Expired links are trashed after 30 days').waitFor();
+  await row('lasting.example').getByText('Expired links are kept').waitFor();
+});

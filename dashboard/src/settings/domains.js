@@ -60,13 +60,14 @@ function certificate(/** @type {string} */ host) {
 
 function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
   const texts = t.settings.domains;
-  const { name, baseUrlRedirect, unknownRedirect, expiredRedirect } = domain;
+  const { name, baseUrlRedirect, unknownRedirect, expiredRedirect, expiredDays } = domain;
   const isDefault = name === DEFAULT_DOMAIN;
   const redirects = [
     baseUrlRedirect && texts.rootRedirect(readable(baseUrlRedirect)),
     unknownRedirect && texts.unknownRedirect(readable(unknownRedirect)),
     expiredRedirect && texts.expiredRedirect(readable(expiredRedirect)),
   ];
+  const retention = expiredDays ? texts.trashesExpired(expiredDays) : expiredDays === 0 && texts.keepsExpired;
   const { branding } = t.settings.domainForm;
   const brandButton = html`<button type="button" class="quiet" aria-label=${t.common.labelled(branding, hostName(domain.name))}
     @click=${() => editBrand(domain)}>${branding}</button>`;
@@ -76,7 +77,12 @@ function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
       ${isDefault ? html`<span class="badge">${t.common.mainDomain}</span>` : nothing}
       ${domain.private ? html`<span class="badge">${t.settings.domainForm.private}</span>` : nothing}
       ${certificate(isDefault ? baseUrl().hostname : name)}`,
-    details: facts(domain.brandName, domain.useDefaultLinks && texts.alsoServes(defaultHost()), ...redirects),
+    details: facts(
+      domain.brandName,
+      domain.useDefaultLinks && texts.alsoServes(defaultHost()),
+      ...redirects,
+      retention,
+    ),
     actions: [
       brandButton,
       rowMenu(index, domainName(name), () => [

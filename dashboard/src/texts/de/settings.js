@@ -1,5 +1,6 @@
 // The German texts of the settings.
 
+import { many } from '../../numbers.js';
 import { server } from './server.js';
 
 /** @type {Translation} */
@@ -318,6 +319,8 @@ export const settings = {
       rootRedirect: (to) => `Die Startseite leitet weiter zu ${to}`,
       unknownRedirect: (to) => `Unbekannte Links leiten weiter zu ${to}`,
       expiredRedirect: (to) => `Abgelaufene Links leiten weiter zu ${to}`,
+      trashesExpired: (days) => `Abgelaufene Links kommen nach ${many(days, ['Tag', 'Tagen'])} in den Papierkorb`,
+      keepsExpired: 'Abgelaufene Links bleiben erhalten',
       certificate: {
         ok: (day) => `Zertifikat gültig bis ${day}`,
         warning: (day) => `Zertifikat läuft am ${day} ab`,

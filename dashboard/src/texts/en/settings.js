@@ -1,5 +1,7 @@
 // The English texts of the settings.
 
+import { many } from '../../numbers.js';
+
 export const settings = {
   settings: {
     title: 'Settings',
@@ -309,6 +311,8 @@ export const settings = {
       rootRedirect: (/** @type {string} */ to) => `The root URL redirects to ${to}`,
       unknownRedirect: (/** @type {string} */ to) => `Unknown links redirect to ${to}`,
       expiredRedirect: (/** @type {string} */ to) => `Expired links redirect to ${to}`,
+      trashesExpired: (/** @type {number} */ days) => `Expired links are trashed after ${many(days, ['day', 'days'])}`,
+      keepsExpired: 'Expired links are kept',
       certificate: {
         ok: (/** @type {string} */ day) => `Certificate valid until ${day}`,
         warning: (/** @type {string} */ day) => `Certificate expires on ${day}`,

@@ -1,5 +1,6 @@
 // The Spanish texts of the settings.
 
+import { many } from '../../numbers.js';
 import { forms } from './plurals.js';
 import { server } from './server.js';
 
@@ -299,6 +300,9 @@ export const settings = {
       rootRedirect: (to) => `La URL raíz redirige a ${to}`,
       unknownRedirect: (to) => `Los enlaces desconocidos redirigen a ${to}`,
       expiredRedirect: (to) => `Los enlaces caducados redirigen a ${to}`,
+      trashesExpired: (days) =>
+        `Los enlaces caducados se mueven a la papelera tras ${many(days, forms('día', 'días'))}`,
+      keepsExpired: 'Los enlaces caducados se conservan',
       certificate: {
         ok: (day) => `Certificado válido hasta el ${day}`,
         warning: (day) => `El certificado caduca el ${day}`,

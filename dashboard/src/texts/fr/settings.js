@@ -1,5 +1,6 @@
 // The French texts of the settings.
 
+import { many } from '../../numbers.js';
 import { forms } from './plurals.js';
 import { server } from './server.js';
 
@@ -301,6 +302,9 @@ export const settings = {
       rootRedirect: (to) => `L’URL racine redirige vers ${to}`,
       unknownRedirect: (to) => `Les liens inconnus redirigent vers ${to}`,
       expiredRedirect: (to) => `Les liens expirés redirigent vers ${to}`,
+      trashesExpired: (days) =>
+        `Les liens expirés sont placés dans la corbeille après ${many(days, forms('jour', 'jours'))}`,
+      keepsExpired: 'Les liens expirés sont conservés',
       certificate: {
         ok: (day) => `Certificat valide jusqu’au ${day}`,
         warning: (day) => `Le certificat expire le ${day}`,

@@ -1,5 +1,6 @@
 // The Japanese texts of the settings.
 
+import { number } from '../../numbers.js';
 import { server } from './server.js';
 
 /** @type {Translation} */
@@ -293,6 +294,8 @@ export const settings = {
       rootRedirect: (to) => `ルートURLは ${to} にリダイレクト`,
       unknownRedirect: (to) => `不明なリンクは ${to} にリダイレクト`,
       expiredRedirect: (to) => `期限切れのリンクは ${to} にリダイレクト`,
+      trashesExpired: (days) => `期限切れのリンクは${number(days)}日後にゴミ箱に移動`,
+      keepsExpired: '期限切れのリンクは保持',
       certificate: {
         ok: (day) => `証明書は${day}まで有効です`,
         warning: (day) => `証明書は${day}に期限切れになります`,

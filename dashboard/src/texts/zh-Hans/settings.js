@@ -1,5 +1,6 @@
 // The Simplified Chinese texts of the settings.
 
+import { number } from '../../numbers.js';
 import { server } from './server.js';
 
 /** @type {Translation} */
@@ -283,6 +284,8 @@ export const settings = {
       rootRedirect: (to) => `根网址跳转到 ${to}`,
       unknownRedirect: (to) => `未知链接跳转到 ${to}`,
       expiredRedirect: (to) => `过期链接跳转到 ${to}`,
+      trashesExpired: (days) => `过期链接在 ${number(days)} 天后移至回收站`,
+      keepsExpired: '保留过期链接',
       certificate: {
         ok: (day) => `证书有效期至 ${day}`,
         warning: (day) => `证书将于 ${day} 过期`,
