@@ -15,10 +15,13 @@ const MARKUP = '<img src=x onerror=alert(1)>';
 /** @type {{path: string | undefined, headers: import('node:http').IncomingHttpHeaders, body: string}[]} */
 const received = [];
 
+/** The status that the receiver responds with at /changing. */
+let changingStatus = 500;
+
 /** A webhook receiver. The first segment of the request path is the status that it responds with, as in /200. */
 const receiver = createServer(async (request, response) => {
   received.push({ path: request.url, headers: request.headers, body: await text(request) });
-  response.writeHead(Number(request.url?.split('/')[1])).end(MARKUP);
+  response.writeHead(Number(request.url?.split('/')[1]) || changingStatus).end(MARKUP);
 });
 await new Promise((resolve) => receiver.listen(0, '127.0.0.1', () => resolve(undefined)));
 after(() => receiver.close());
@@ -159,3 +162,20 @@ browserTest(
     }
   },
 );
+
+browserTest('the result of a test goes once a later delivery has another outcome', async ({ page, server }) => {
+  const { id } = await server.call('POST', 'webhooks', { url: `${ORIGIN}/changing` });
+  await page.goto(`/-/#/settings?part=webhooks&webhook=${id}`);
+  for (const [result, status] of /** @type {const} */ ([
+    ['The test failed', 200],
+    ['The test succeeded', 500],
+  ])) {
+    await button(page, 'Send test').click();
+    await page.getByText(result).waitFor();
+    changingStatus = status;
+    await server.call('POST', `webhooks/${id}/test`);
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+    await page.getByText(result).waitFor({ state: 'detached' });
+  }
+  await server.call('DELETE', `webhooks/${id}`);
+});

@@ -72,6 +72,11 @@ export class Deliveries {
     return this.#all.load(how);
   }
 
+  /** Returns whether a later delivery has had the opposite outcome. */
+  contradicts(/** @type {Delivery} */ { time, succeeded }) {
+    return !!this.#all.value?.some((each) => Date.parse(each.time) > Date.parse(time) && each.succeeded !== succeeded);
+  }
+
   #toggle(/** @type {Delivery} */ { id }, /** @type {ToggleEvent} */ { newState }) {
     if (newState === 'open') {
       const body = new Remote(() => get(path('webhooks/{id}/deliveries/{delivery}', this.#webhookId, id)));

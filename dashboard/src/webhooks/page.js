@@ -124,6 +124,7 @@ export class WebhookPage {
   }
 
   #overview(/** @type {Webhook} */ webhook) {
+    const test = this.#tested?.url === webhook.url && this.#tested.delivery;
     return html`<section class="card titled-card" aria-labelledby="webhook-name">
       <div class="card-head">
         <div class="item-title"><h3 id="webhook-name"><bdi>${nameOf(webhook)}</bdi></h3> ${stateBadge(webhook)}</div>
@@ -135,7 +136,7 @@ export class WebhookPage {
         </span>
       </div>
       <div class="card-body">
-        <div role="status">${this.#tested?.url === webhook.url ? testResult(webhook, this.#tested.delivery) : nothing}</div>
+        <div role="status">${test && !this.#deliveries.contradicts(test) ? testResult(webhook, test) : nothing}</div>
         ${problemOf(webhook)}
         <dl class="webhook-settings">
           ${fact(texts.form.url, this.#url(webhook))}
