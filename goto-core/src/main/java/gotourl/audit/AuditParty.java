@@ -3,7 +3,10 @@ package gotourl.audit;
 import gotourl.access.Credential;
 import gotourl.access.Ownership;
 import gotourl.json.JsonTree;
+import gotourl.link.SearchText;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,10 @@ public record AuditParty(String type, int number, String name) {
 
   /** A command that works directly on the stored data. */
   public static final AuditParty COMMAND = new AuditParty("cli", 0, "");
+
+  /** The filters that select a type, so that "key" does not find a user named Mickey. */
+  private static final Set<String> TYPES =
+      Set.of("anonymous", "cli", "user", "key", "domain", "webhook", "server");
 
   public static AuditParty user(int number, String name) {
     return new AuditParty("user", number, name);
@@ -46,11 +53,23 @@ public record AuditParty(String type, int number, String name) {
         : user(credential.number(), credential.name());
   }
 
-  /** Returns whether a filter is this party's number, or else its name or type in any case. */
+  /**
+   * Returns whether a filter is this party's number, or else its name or type in any case. A user
+   * or API key also matches parts of its name, as in a search for links.
+   */
   boolean matches(String filter) {
-    return filter.chars().allMatch(c -> c >= '0' && c <= '9')
-        ? number > 0 && filter.equals(Integer.toString(number))
-        : filter.equalsIgnoreCase(name) || filter.equalsIgnoreCase(type);
+    if (filter.chars().allMatch(c -> c >= '0' && c <= '9')) {
+      return number > 0 && filter.equals(Integer.toString(number));
+    }
+    return filter.equalsIgnoreCase(name)
+        || filter.equalsIgnoreCase(type)
+        || (number > 0 && nameHasWords(SearchText.fold(filter)));
+  }
+
+  private boolean nameHasWords(String words) {
+    return !words.isBlank()
+        && !TYPES.contains(words)
+        && Stream.of(words.split(" ")).allMatch(SearchText.fold(name)::contains);
   }
 
   static AuditParty parse(@Nullable Object json) {

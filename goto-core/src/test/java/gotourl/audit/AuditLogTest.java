@@ -50,6 +50,17 @@ class AuditLogTest {
   }
 
   @Test
+  void aPartOfItsNameFindsAUserOrAnApiKey() {
+    AuditParty user = AuditParty.user(3, "Zoë Mickey");
+
+    assertThat(List.of("zoë", "ZOE", "mick", "mickey zoe", "3", "user")).allMatch(user::matches);
+    assertThat(List.of("zoe smith", "key", "33", " ")).noneMatch(user::matches);
+    assertThat(AuditParty.key(4, "Client portal 2").matches("portal")).isTrue();
+    assertThat(List.of("cli", "2")).noneMatch(AuditParty.key(4, "Client portal 2")::matches);
+    assertThat(AuditParty.domain("logo.example").matches("go.example")).isFalse();
+  }
+
+  @Test
   void closingRecordsTheFailuresThatWereOnlyCounted() throws IOException {
     for (int i = 0; i < 7; i++) {
       log.signInFailed(null, SignInMethod.KEY, "192.0.2.1");

@@ -35,9 +35,15 @@ record AuditLogResource(AuditLog audit) {
       new Spec(
           "action", "An action such as user.updated, or a category such as user.", JsonType.TEXT);
   private static final Spec ACTOR =
-      new Spec("actor", "The number, name or type of the actor.", JsonType.TEXT);
+      new Spec(
+          "actor",
+          "The number, name or type of the actor, or a part of the name of a user or API key.",
+          JsonType.TEXT);
   private static final Spec TARGET =
-      new Spec("target", "The number, name or type of the target.", JsonType.TEXT);
+      new Spec(
+          "target",
+          "The number, name or type of the target, or a part of the name of a user or API key.",
+          JsonType.TEXT);
   private static final Spec SINCE =
       new Spec("since", "Selects the events at or after this time.", JsonType.TIME);
   private static final Spec UNTIL =
