@@ -72,7 +72,7 @@ public enum LinkField {
       "title",
       line(LinkMetadata.MAX_TITLE_LENGTH),
       metadata(LinkMetadata::title, LinkMetadata::withTitle),
-      "A one-line title. Visitors do not see it."),
+      "A one-line title. Shared statistics show it, but visitors of the link do not see it."),
   NOTE(
       "note",
       text(0, LinkMetadata.MAX_NOTE_LENGTH),
