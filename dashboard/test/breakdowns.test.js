@@ -372,7 +372,7 @@ browserTest(
   },
 );
 
-browserTest('unmatched visits list the expired links that still redirect', async ({ page, server }) => {
+browserTest('unmatched visits list the expired links', async ({ page, server }) => {
   const ended = { validUntil: '2001-01-01T00:00:00Z', expiredUrl: 'https://example.org/over' };
   await server.call('POST', 'links', { shortCode: 'poster', longUrl: 'https://example.org/', ...ended });
   await server.click('poster');
@@ -381,6 +381,6 @@ browserTest('unmatched visits list the expired links that still redirect', async
     1,
   );
   await open(page, 'orphans=true');
-  await tab(page, 'Redirected after expiry').click();
-  await list(page, 'Redirected after expiry').getByRole('link', { name: 'poster' }).waitFor();
+  await tab(page, 'Inactive links').click();
+  await list(page, 'Inactive links').getByRole('link', { name: 'poster' }).waitFor();
 });

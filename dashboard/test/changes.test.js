@@ -2,10 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { downloadRanking } from './support/statistics.js';
 
 const WEEK = '/-/#/statistics?from=2025-03-31&to=2025-04-06';
+const AUTUMN = 'from=2025-10-06&to=2025-10-12';
 
 const clicks = (/** @type {string} */ shortCode, /** @type {string} */ day, /** @type {number} */ count) =>
   Array.from({ length: count }, () => ({ time: `2025-${day}T12:00:00Z`, shortCode, country: 'DE' }));
@@ -16,6 +17,9 @@ const browserTest = browserTests({
       { longUrl: 'https://example.org/?utm_content=top', shortCode: 'größe', title: 'Banner' },
       { longUrl: 'https://example.org/?utm_content=side', shortCode: 'down', title: 'Banner' },
       { longUrl: 'https://example.org/', shortCode: 'fresh' },
+      { longUrl: 'https://example.org/', shortCode: 'ended', tags: ['autumn'] },
+      { longUrl: 'https://example.org/', shortCode: 'small', tags: ['autumn'] },
+      { longUrl: 'https://example.org/', shortCode: 'large', tags: ['autumn'] },
     );
     await server.import('clicks', [
       ...clicks('größe', '03-26', 2),
@@ -23,6 +27,11 @@ const browserTest = browserTests({
       ...clicks('down', '03-26', 4),
       ...clicks('down', '04-02', 3),
       ...clicks('fresh', '04-02', 2),
+      ...clicks('ended', '10-01', 34).map((click) => ({ ...click, country: 'FR', utmCampaign: 'harvest' })),
+      ...clicks('small', '10-01', 1),
+      ...clicks('small', '10-08', 5),
+      ...clicks('large', '10-01', 20),
+      ...clicks('large', '10-08', 30),
     ]);
   },
 });
@@ -32,11 +41,11 @@ const marks = (/** @type {import('playwright-core').Page} */ page) =>
 
 browserTest('a card marks each change, and its table and file have the figures', async ({ page, server }) => {
   /** @type {string[]} */
-  const comparisons = [];
-  page.on('request', (request) => request.url().includes('compare=true') && comparisons.push(request.url()));
+  const reports = [];
+  page.on('request', (request) => /stats\?.*by=link/.test(request.url()) && reports.push(request.url()));
   await page.goto(WEEK);
   await eventually(() => marks(page), ['+150%', '-25%', 'New']);
-  assert.equal(comparisons.length, 1);
+  assert.equal(reports.length, 1);
   assert.deepEqual(await axeViolations(page), []);
 
   assert.deepEqual(await downloadRanking(page, 'Top links'), [
@@ -48,6 +57,98 @@ browserTest('a card marks each change, and its table and file have the figures',
   await page.getByRole('button', { name: 'Show all: Countries' }).click();
   await page.getByRole('dialog').getByRole('cell', { name: '+67%' }).waitFor();
   assert.deepEqual(await axeViolations(page), []);
+});
+
+browserTest(
+  'what fell to zero has a row in the card, the file and a share, but is not on the map',
+  async ({ page, server }) => {
+    const { url } = await server.call('POST', 'shares', { tag: 'autumn' });
+    for (const view of [`/-/#/statistics?${AUTUMN}`, `${url}&${AUTUMN}`]) {
+      await page.goto('about:blank');
+      await page.goto(view);
+      await eventually(() => marks(page), ['+50%', '+400%', '-100%']);
+      assert.deepEqual((await downloadRanking(page, 'Campaigns')).slice(1), [
+        'None,35,100,21,67',
+        'harvest,0,0,34,-100',
+      ]);
+      await page.locator('.world-map [data-country=DE].clicked').waitFor();
+      assert.equal(await page.locator('.world-map [data-country=FR].clicked').count(), 0);
+    }
+  },
+);
+
+browserTest('a campaign without clicks shows its drop', async ({ page, server }) => {
+  await page.goto(`/-/#/statistics?utmCampaign=harvest&${AUTUMN}`);
+  await eventually(() => marks(page), ['-100%']);
+  assert.equal(await page.locator('.trend').first().innerText(), '-100%');
+  assert.equal(await page.getByRole('region', { name: 'Devices' }).count(), 0);
+  assert.deepEqual(await axeViolations(page), []);
+  assert.equal((await downloadRanking(page, 'Top links'))[1], `${server.url}/ended,,0,0,34,-100`);
+});
+
+browserTest('Show all has the earlier count, and sorts by the clicks gained or lost', async ({ page }) => {
+  await page.goto(`/-/#/statistics?${AUTUMN}`);
+  await page.getByRole('button', { name: 'Show all: Top links' }).click();
+  const rows = async () =>
+    (await page.getByRole('dialog').locator('tbody tr').allInnerTexts()).map((text) =>
+      text.trim().replace(/\s+/g, ' '),
+    );
+  const [large, small, ended] = ['large 30 86% 20 +10 +50%', 'small 5 14% 1 +4 +400%', 'ended 0 0% 34 -34 -100%'];
+  await page.getByLabel('Sort by').selectOption('Largest loss');
+  await eventually(rows, [ended, small, large]);
+  assert.deepEqual(await axeViolations(page), []);
+  await page.getByLabel('Sort by').selectOption('Largest gain');
+  await eventually(rows, [large, small, ended]);
+});
+
+browserTest('Show all says that the comparison has failed, and tries again', async ({ page }) => {
+  await page.route(/compare=true/, (route) => route.fulfill({ status: 500, json: {} }));
+  await page.goto(WEEK);
+  await page.getByRole('button', { name: 'Show all: Top links' }).click();
+  const alert = page.getByRole('dialog').getByRole('alert');
+  await alert.getByText('The comparison with the previous period could not be loaded.').waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await page.unrouteAll();
+  await alert.getByRole('button').click();
+  await page.getByRole('dialog').getByRole('cell', { name: '+150%' }).waitFor();
+});
+
+browserTest(
+  'This month and This year are compared with the same days before',
+  async ({ page, server }) => {
+    await server.add({ longUrl: 'https://example.org/', shortCode: 'calendar' });
+    const now = new Date();
+    const [year, month] = [now.getUTCFullYear(), now.getUTCMonth()];
+    const starts = { month: Date.UTC(year, month - 1), year: Date.UTC(year - 1, 0) };
+    await server.import(
+      'clicks',
+      Object.values(starts).map((time) => ({ time: new Date(time).toISOString(), shortCode: 'calendar' })),
+    );
+    await server.click('calendar');
+    await server.clicksCounted();
+    const { url } = await server.call('POST', 'shares', { shortCode: 'calendar', zone: 'UTC' });
+    for (const view of ['/-/#/link?code=calendar', url]) {
+      for (const [period, start] of Object.entries(starts)) {
+        await page.goto('about:blank');
+        await page.goto(`${view}&period=${period}`);
+        const name = new Date(start).toLocaleDateString('en-GB', { month: 'short', timeZone: 'UTC' });
+        await eventuallyMatches(
+          () => page.locator('.legend > span').nth(1).innerText(),
+          new RegExp(`^1\\D.*${new Date(start).getUTCFullYear()}`),
+        );
+        assert.ok((await page.locator('.legend > span').nth(1).innerText()).includes(name));
+      }
+    }
+  },
+  { timezoneId: 'UTC' },
+);
+
+browserTest('Top links marks a link in the trash', async ({ page, server }) => {
+  await server.call('DELETE', 'links/ended');
+  await page.goto(`/-/#/statistics?${AUTUMN}`);
+  await page.getByRole('link', { name: 'ended In trash' }).waitFor();
+  await page.getByRole('button', { name: 'Show all: Top links' }).click();
+  await page.getByRole('rowheader', { name: 'ended In trash' }).waitFor();
 });
 
 browserTest('no row is marked after a period without clicks', async ({ page }) => {
@@ -91,3 +192,29 @@ browserTest('Share offers all links first, and its readers see the changes', asy
   await page.goto(share.url);
   await eventually(() => marks(page), ['+150%', '-25%', 'New']);
 });
+
+browserTest(
+  'Show all does not cut a short URL on a phone',
+  async ({ page, server }) => {
+    const link = { domain: 'go.northpeak-outdoor.example', shortCode: 'winter-clearance-sms' };
+    await server.call('POST', 'domains', { name: link.domain });
+    await server.add({ ...link, longUrl: 'https://example.org/' });
+    await server.import(
+      'clicks',
+      ['07-01', '07-08'].map((day) => ({ ...link, time: `2025-${day}T12:00:00Z` })),
+    );
+    await page.goto(
+      (await server.call('POST', 'shares', { domain: link.domain, period: '2025-07-07/2025-07-13' })).url,
+    );
+    await page.getByRole('button', { name: 'Show all: Top links' }).click();
+    const parts = page.getByRole('dialog').locator('.scrolled, .link-label, .link-label *');
+    await page.getByRole('dialog').getByText(link.shortCode).waitFor();
+    assert.deepEqual(
+      await parts.evaluateAll((all) =>
+        all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.className),
+      ),
+      [],
+    );
+  },
+  { viewport: { width: 375, height: 667 } },
+);

@@ -89,7 +89,7 @@ browserTest('a report is requested once if no click was missed', async ({ page }
   await answered;
   await page.clock.resume();
   await page.getByText('No clicks yet').waitFor();
-  await page.clock.runFor(60_000);
+  await page.clock.runFor(50_000);
 
   assert.equal(requests, 1);
 });

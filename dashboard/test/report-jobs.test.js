@@ -72,7 +72,7 @@ browserTest('a refresh repeats no refused request, and keeps the result of a job
   await hasReport(page);
   await refresh();
   await hasReport(page);
-  assert.equal(requests, 2);
+  assert.equal(requests, 3); // The report with and without its comparison, and the job.
 });
 
 browserTest('the click log needs one job for each 1,000 clicks', async ({ page }) => {

@@ -336,6 +336,15 @@ browserTest('a request is retried automatically if the server is busy', async ({
   await figure(page, 'Clicks', '3');
 });
 
+browserTest('a failed download shows only its error', async ({ page }) => {
+  await page.route(/clicks\?/, (route) => route.fulfill({ status: 500, json: { detail: 'The disk has failed.' } }));
+  await open(page);
+  await figure(page, 'Clicks', '3');
+  await chooseOption(page, 'Download clicks (CSV)');
+  await page.getByText('The disk has failed.').waitFor();
+  assert.equal(await page.locator('.toast').count(), 1);
+});
+
 browserTest('the numbers and all clicks can be downloaded', async ({ page }) => {
   await open(page);
   await figure(page, 'Clicks', '3');

@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
 import { change, link } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
+import { redraw } from '../ui/redraw.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { geoipAttribution } from './attribution.js';
@@ -12,7 +13,8 @@ import { jobOffer } from './job-control.js';
 import { worldMap } from './map.js';
 import { baseOf } from './query.js';
 import { rankedRows, showRanking } from './ranking.js';
-import { restRows, row } from './rows.js';
+import { COMPARED } from './row-change.js';
+import { inSteadyOrder, restRows, row } from './rows.js';
 
 /**
  * @typedef {import('./query.js').Dimension} Dimension
@@ -37,13 +39,17 @@ const printedRows = (/** @type {Dimension} */ dimension) => (dimension === 'link
 const geoipHelp = () =>
   html`<p>${may('admin') ? html`<a href=${link('settings', { part: 'server' })}>${t.statistics.setUpCountries}</a>` : t.statistics.askForCountries}</p>`;
 
-/** @param {Group[]} groups @param {Context} context */
-export const breakdowns = (groups, context) =>
-  html`<div class="breakdowns">${repeat(
-    groups,
+/** Renders the cards. Without clicks, only the lists that show a drop have rows. @param {Group[]} groups @param {Context} context */
+export function breakdowns(groups, context) {
+  const hasClicks = context.statistics.clicks > 0;
+  return html`<div class="breakdowns ${hasClicks ? '' : 'only-drops'}" @pointerleave=${redraw}>${repeat(
+    hasClicks
+      ? groups
+      : groups.map((group) => group.filter((each) => COMPARED.includes(each))).filter(({ length }) => length > 0),
     ([first]) => first,
     (group) => card(context, group),
   )}</div>`;
+}
 
 /** @param {Context} context @param {Group} group */
 function card(context, group) {
@@ -56,15 +62,15 @@ function card(context, group) {
   const title = choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.by[baseOf(dimension)];
   const tab = (/** @type {Dimension} */ each) => html`<button type="button" aria-pressed=${each === dimension}
     @click=${() => change(withTab(query, group, each), { replace: true })}>${t.statistics.by[baseOf(each)]}</button>`;
-  const hasMap = group.includes('country') && hasValue(statistics, 'country');
-  return html`<section class="card ${isWide(group) ? 'wide' : ''}" aria-labelledby="by-${dimension}">
+  const hasCountries = group.includes('country') && hasValue(statistics, 'country');
+  return html`<section class="card ${isWide(group) && statistics.clicks > 0 ? 'wide' : ''}" aria-labelledby="by-${dimension}">
     <h2 id="by-${dimension}" class=${tabs.length > 1 ? 'hidden' : ''} tabindex="-1">${title}</h2>
     ${tabs.length > 1 ? html`<div class="tabs">${repeat(tabs, (each) => each, tab)}</div>` : nothing}
     <div class="card-body">
-      ${hasMap ? worldMap(statistics, !context.isPublic) : nothing}
+      ${hasCountries && statistics.clicks > 0 ? worldMap(statistics, !context.isPublic) : nothing}
       <div class="ranking">${explanation(context, dimension) ?? ranking(context, dimension, title)}</div>
     </div>
-    ${hasMap ? geoipAttribution(statistics) : nothing}
+    ${hasCountries ? geoipAttribution(statistics) : nothing}
   </section>`;
 }
 
@@ -115,18 +121,19 @@ function list(context, dimension) {
   if (!breakdown) {
     return loading();
   }
-  const rows = rankedRows(context, dimension);
+  const rows = inSteadyOrder(context, dimension, '.breakdowns', rankedRows(context, dimension));
   const shown = rows.slice(0, printedRows(dimension));
   const most = Math.max(1, ...rows.map(({ isRemainder, clicks }) => (isRemainder ? 0 : clicks)));
+  const layout = { most, hasChanges: rows.some((each) => each.change) };
   const restAfter = (/** @type {number} */ count, /** @type {string} */ medium) => {
     const rest = rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
-    return restRows(dimension, rest, breakdown.estimated).map((each) => row(context, each, most, medium));
+    return restRows(dimension, rest, breakdown.estimated).map((each) => row(context, each, layout, medium));
   };
   return html`<ul>
       ${repeat(
         shown,
         ({ key }) => key,
-        (each, index) => row(context, each, most, index < cardRows(dimension) ? '' : 'print-only'),
+        (each, index) => row(context, each, layout, index < cardRows(dimension) ? '' : 'print-only'),
       )}
       ${restAfter(cardRows(dimension), 'screen-only')} ${restAfter(shown.length, 'print-only')}
     </ul>

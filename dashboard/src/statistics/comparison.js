@@ -24,7 +24,8 @@ import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './
 import { rangeName } from './period.js';
 import { createPicker } from './picker.js';
 import { pictureOf } from './pictures.js';
-import { intervalOf, isSameReport, selection } from './query.js';
+import { isSameReport, selection, timeAxis } from './query.js';
+import { Refresher } from './refresher.js';
 import { Report } from './report.js';
 import { kindOf, subjectLabel, subjectName } from './subject.js';
 import {
@@ -60,7 +61,7 @@ function createEntry(/** @type {Reference} */ reference) {
   const colour = COLOURS.find((each) => !entries.some((entry) => entry.colour === each)) ?? '';
   const details = code ? new Remote(() => get(path('links/{shortCode}', code), { domain })) : null;
   void details?.load();
-  return { ...reference, colour, report: new Report(), details };
+  return { ...reference, colour, report: new Report({ compares: false }), details };
 }
 
 /** Returns a link's title, or the name of another subject. If two names are equal, it adds what tells them apart. */
@@ -169,7 +170,7 @@ function cells(/** @type {Entry} */ { report, colour }) {
     return html`<td colspan="4" class="soft">${t.common.loading}</td>`;
   }
   const badge = trend(statistics, 'clicks', `trend${colour}`);
-  const source = statistics.by.source?.values[0]?.value;
+  const source = statistics.by.source?.values.find(({ clicks }) => clicks > 0)?.value;
   return html`<td>${totalText(statistics, 'clicks')}</td> <td>${totalText(statistics, 'visitors')}</td>
     <td>${badge === nothing ? '–' : badge}</td>
     <td>${source === undefined ? '–' : html`<span class="pictured">${pictureOf('source', source)}<bdi>${nameOf('source', source)}</bdi></span>`}</td>`;
@@ -221,9 +222,13 @@ const clicksOf = (/** @type {Reference} */ entry) => ({
 const load = () =>
   Promise.all(
     entries.map((entry) =>
-      entry.report.show({ ...selection({}, query), ...clicksOf(entry), interval: intervalOf(query) }, ['source']),
+      entry.report.show({ ...selection({}, query), ...clicksOf(entry), ...timeAxis(query) }, ['source']),
     ),
   );
+
+const loadPeriod = () => whenDatesAreKnown(query, entries.map(clicksOf), load);
+
+const refresher = new Refresher({ reports: () => entries.map(({ report }) => report), load: loadPeriod });
 
 const isRefused = (/** @type {Report} */ report) => isTooLarge(report.failure);
 
@@ -274,12 +279,11 @@ export const comparison = {
     isShown = true;
     query = new URLSearchParams(parameters);
     select(references);
-    whenDatesAreKnown(query, references.map(clicksOf), load);
+    refresher.start();
+    loadPeriod();
   },
 
-  refresh() {
-    entries.forEach(({ report }) => report.refresh());
-  },
+  refresh: () => refresher.refresh(),
 
   render: () => html`<section id="statistics" class="statistics" tabindex="-1" aria-label=${words.title}>
     <div class="statistics-toolbar">
@@ -302,6 +306,7 @@ export const comparison = {
 
   leave() {
     isShown = false;
+    refresher.stop();
     job.cancel();
     select([]);
     resetToolbar();

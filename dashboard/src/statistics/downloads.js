@@ -38,13 +38,9 @@ export function saveTable(what, period, rows) {
   save(fileName(what, inDays(period), 'csv'), TYPES.csv, csvOf(rows));
 }
 
-/**
- * @param {Api.Statistics} statistics
- * @param {Selection} selection
- */
-function saveChart(statistics, selection) {
+function saveChart(/** @type {Api.Statistics} */ statistics) {
   const rows = pointsOf(statistics).map(({ from, clicks, visitors }) => `${from},${clicks},${visitors}\r\n`);
-  save(fileName('statistics', selection, 'csv'), TYPES.csv, ['from,clicks,visitors\r\n', ...rows]);
+  save(fileName('statistics', inDays(statistics), 'csv'), TYPES.csv, ['from,clicks,visitors\r\n', ...rows]);
 }
 
 /**
@@ -70,12 +66,12 @@ async function saveClicks(type, { clicks }, selection) {
     save(fileName('clicks', selection, type), TYPES[type], await response.blob());
   } catch (error) {
     if (isTooLarge(error)) {
-      hideToast();
       offerJob(type, selection);
     } else {
       toastError(error);
     }
   }
+  hideToast();
   isBusy = false;
 }
 
@@ -113,7 +109,7 @@ async function chooseFormat(statistics, selection) {
  * @returns {import('./toolbar.js').MenuEntry[]}
  */
 export const downloadItems = (statistics, selection) => [
-  { label: t.statistics.chartFile, icon: 'download', run: () => saveChart(statistics, selection) },
+  { label: t.statistics.chartFile, icon: 'download', run: () => saveChart(statistics) },
   {
     label: t.statistics.clickFile,
     icon: 'download',

@@ -1,7 +1,7 @@
 // The key figures, with their change from the previous period.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { number } from '../ui/format.js';
+import { moment, number } from '../ui/format.js';
 import { changeInPercent, percentChange } from './percent.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
@@ -45,17 +45,23 @@ export function trend({ comparison }, metric, id = `trend-${metric}`) {
     <span id=${id} class="popover trend-details" popover>${details}</span>`;
 }
 
+/** Renders "Live", or else the time of the report. @param {boolean} isLive @param {number} time */
+export const freshness = (isLive, time) =>
+  isLive
+    ? html`<span class="live badge">${t.statistics.live}</span>`
+    : html`<span class="as-of badge">${t.statistics.job.asOf(moment(time))}</span>`;
+
 /**
  * Renders the all-time click total.
  *
  * @param {number} recorded the clicks that this server has recorded
  * @param {Imported} imported
- * @param {boolean} isLive whether the number changes with each click
+ * @param {unknown} status the result of {@link freshness}
  * @param {string} doubt why the number is an estimate, unless the whole report is marked as one
  */
-export const totalFigure = (recorded, { importedVisits: imported, exact }, isLive, doubt) => html`<div class="all-time">
+export const totalFigure = (recorded, { importedVisits: imported, exact }, status, doubt) => html`<div class="all-time">
   <dt>${t.statistics.total}</dt>
-  <dd><strong class=${doubt ? 'estimated' : nothing} title=${doubt || nothing}>${number(recorded + imported)}${exact ? '' : '+'}</strong> ${isLive ? html`<span class="live badge">${t.statistics.live}</span>` : nothing}
+  <dd><strong class=${doubt ? 'estimated' : nothing} title=${doubt || nothing}>${number(recorded + imported)}${exact ? '' : '+'}</strong> ${status}
     ${imported > 0 ? html`<small>${t.statistics.imported(`${number(imported)}${exact ? '' : '+'}`)}</small>` : nothing}</dd>
 </div>`;
 

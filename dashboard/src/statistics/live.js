@@ -18,6 +18,11 @@ export const countOf = ({ total, bots }, audience) =>
 const RETRY_MILLIS = 30_000;
 const MAX_RETRY_MILLIS = 600_000;
 
+/** How long a stream may be interrupted before it counts as unavailable. The server ends each one after ten minutes. */
+const GRACE_MILLIS = 3_000;
+
+let graceTimer = 0;
+
 /** @type {EventSource | null} */
 let source = null;
 
@@ -39,13 +44,18 @@ export function follow({ code, domain, tag }, listener) {
   open = () => {
     source = new EventSource(url('stats/live', { code, domain, tag }));
     source.onopen = () => (delay = RETRY_MILLIS);
-    source.onmessage = ({ data }) => listener(JSON.parse(data));
+    source.onmessage = ({ data }) => {
+      endGrace();
+      listener(JSON.parse(data));
+    };
     source.onerror = () => {
       if (source?.readyState === EventSource.CLOSED) {
         listener(null);
         retry = setTimeout(resume, delay);
         // A cluster always refuses some selections, and EventSource does not reveal the status.
         delay = isInCluster() ? Math.min(2 * delay, MAX_RETRY_MILLIS) : delay;
+      } else {
+        graceTimer ||= window.setTimeout(() => listener(null), GRACE_MILLIS);
       }
     };
   };
@@ -57,7 +67,13 @@ export function unfollow() {
   open = null;
 }
 
+function endGrace() {
+  clearTimeout(graceTimer);
+  graceTimer = 0;
+}
+
 function pause() {
+  endGrace();
   clearTimeout(retry);
   source?.close();
   source = null;

@@ -46,7 +46,9 @@ function countries({ BORDERS, DOTS }, clicks) {
  */
 export function worldMap(statistics, canFilter) {
   const clicks = new Map(
-    statistics.by.country?.values.filter(({ value }) => value).map((each) => [each.value, each.clicks]),
+    statistics.by.country?.values
+      .filter((each) => each.value && each.clicks > 0)
+      .map((each) => [each.value, each.clicks]),
   );
   const hide = (/** @type {Event} */ event) => hideTooltip(tooltipOf(event));
   const point = (/** @type {PointerEvent} */ event) => {

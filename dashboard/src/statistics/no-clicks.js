@@ -27,10 +27,10 @@ const examplesOf = lazyRemote(async (/** @type {Choice} */ { code, domain, tag }
 /**
  * @param {Choice} choice
  * @param {URLSearchParams} query
- * @param {number} bots the number of clicks by bots
+ * @param {Api.Statistics} statistics
  * @param {boolean} isFirst whether there has never been a click
  */
-export function noClicks(choice, query, bots, isFirst) {
+export function noClicks(choice, query, { bots, inactiveClicks }, isFirst) {
   const action = (/** @type {string} */ text, /** @type {() => void} */ run) =>
     html`<button type="button" class="quiet" @click=${() => run()}>${text}</button>`;
   if (filtersOf(query).length > 0) {
@@ -45,6 +45,9 @@ export function noClicks(choice, query, bots, isFirst) {
       action(t.statistics.audiences.include, () => apply({ bots: 'include' })),
       'clicks',
     );
+  }
+  if (isFirst && inactiveClicks !== undefined) {
+    return empty(t.statistics.none, nothing, 'chart'); // Sharing an inactive link would not bring any.
   }
   const widen = relativePeriod(query) === ALL_TIME ? nothing : action(t.statistics.showAllTime, showAllTime);
   return isFirst ? firstClick(choice) : empty(t.statistics.noneInPeriod, widen, 'calendar');

@@ -17,7 +17,7 @@ import { cancelClickLog, chooseClicks, clickLog, forgetClickLog, refreshClickLog
 import { forgetResults } from './job-results.js';
 import { comparisonUrl } from './compared.js';
 import { downloadItems } from './downloads.js';
-import { incompleteNotice, totalFigure } from './figures.js';
+import { freshness, incompleteNotice, totalFigure } from './figures.js';
 import { filterChips } from './filters.js';
 import { dropPeriod, keepPeriod, restorePeriod } from './following.js';
 import { dimensionsOf, dimensionsOfJob, groupsOf } from './groups.js';
@@ -27,7 +27,8 @@ import { countOf, follow, unfollow } from './live.js';
 import { noClicks } from './no-clicks.js';
 import { overview } from './overview.js';
 import { ALL_TIME, FIRST_DAY, hasPeriod } from './period.js';
-import { campaignOf, filtersOf, intervalOf, isRunning, isSameReport, selection } from './query.js';
+import { campaignOf, filtersOf, hasFigures, isSameReport, selection, timeAxis } from './query.js';
+import { isPointedAt, keepsUp, Refresher } from './refresher.js';
 import { Report } from './report.js';
 import { shareButton } from './share-dialog.js';
 import { subjectOf, subjectText } from './subject.js';
@@ -46,9 +47,8 @@ import {
  * @typedef {import('./names.js').Rules} Rules
  */
 
-/** The minimum time between two refreshes after new clicks, and the delay before each refresh. */
-const REFRESH_PAUSE = 20_000;
-const REFRESH_DELAY = 300;
+/** A cluster updates the aggregates of the live total before it stores the clicks that an exact report reads. */
+const CLUSTER_DELAY = 10_000;
 
 /** How long the first report waits for the live total. If that arrives later, the report is requested again. */
 const TOTAL_TIMEOUT = 300;
@@ -59,19 +59,18 @@ let choice = {};
 let query = new URLSearchParams();
 let report = new Report();
 let isShown = false;
-let refreshedAt = -Infinity;
-let refreshTimer = 0;
+let isLogBehind = false;
 
 const job = new Job();
+const refresher = new Refresher({ reports: () => [report], load, onTick: updateClickLog });
 
 /** The URL's parameters. Unlike `query`, they never have a period that the panel has chosen. */
 let requested = query;
 
-/** The all-time click total. @type {import('./live.js').Total | null} */
+/** The last all-time click total that the stream has sent. @type {import('./live.js').Total | null} */
 let total = null;
 
-/** The last number that the stream has sent, which is kept while it is unavailable. @type {number | null} */
-let lastTotal = null;
+let isStreaming = false;
 
 /** Set while the first report waits for the live total. A click that the report misses then changes that total. */
 let totalTimer = 0;
@@ -98,6 +97,7 @@ function start(/** @type {Choice} */ scope) {
   const { code, domain, tag, orphans } = scope;
   choice = scope;
   isShown = true;
+  refresher.start();
   link = code ? new Remote(() => get(path('links/{shortCode}', code), { domain })) : null;
   linkLoaded = Promise.resolve(link?.load());
   imported = code || orphans ? null : new Remote(() => get('stats/imported', { domain, tag }));
@@ -110,7 +110,7 @@ function start(/** @type {Choice} */ scope) {
 
 function stop() {
   unfollow();
-  clearTimeout(refreshTimer);
+  refresher.stop();
   clearTimeout(totalTimer);
   totalTimer = 0;
   resetToolbar();
@@ -119,9 +119,9 @@ function stop() {
   report.stop();
   report = new Report();
   isShown = false;
-  refreshedAt = -Infinity;
+  isLogBehind = false;
   total = null;
-  lastTotal = null;
+  isStreaming = false;
   isPeriodRestored = false;
   link = null;
   imported = null;
@@ -137,45 +137,21 @@ function stopWaiting() {
 function listen(/** @type {import('./live.js').Total | null} */ now) {
   if (totalTimer) {
     stopWaiting();
-  } else if (now && now.total !== lastTotal) {
-    refreshSoon({ isCatchUp: lastTotal === null });
+  } else if (now && now.total !== total?.total) {
+    refresher.markChanged(now.estimate && !report.statistics?.estimate ? CLUSTER_DELAY : 0);
   }
-  total = now;
-  lastTotal = now?.total ?? lastTotal;
+  total = now ?? total;
+  isStreaming = now !== null;
   redraw();
 }
 
-function refreshClicks() {
-  report.refresh();
-  if (report.statistics) {
+/** Refreshes the log with the report. New rows wait while the mouse is on a button that deletes a visitor's clicks. */
+function updateClickLog(/** @type {boolean} */ isRefreshed) {
+  isLogBehind ||= isRefreshed;
+  if (isLogBehind && report.statistics && !isPointedAt('.click-log li button')) {
+    isLogBehind = false;
     void refreshClickLog();
   }
-}
-
-/**
- * Schedules a refresh. It waits for a running request, which may lack the new clicks. It also waits while the pointer is
- * over a list or a button of the log, so that rows do not move under the pointer.
- *
- * @param {object} how
- * @param {boolean} [how.isCatchUp] covers the time before the stream's first event, and does not delay the next refresh
- * @param {boolean} [how.isRepeat]
- */
-function refreshSoon(how) {
-  const refresh = () => {
-    if (report.isLoading || document.querySelector('.breakdowns:hover, .click-log li button:hover')) {
-      refreshSoon(how);
-    } else if (report.statistics && isRunning(report.statistics)) {
-      // A cluster updates the aggregates of the live total before it stores the clicks that an exact report reads.
-      const mayLag = !how.isRepeat && total?.estimate && !report.statistics.estimate;
-      refreshedAt = how.isCatchUp && !mayLag ? refreshedAt : performance.now();
-      refreshClicks();
-      if (mayLag) {
-        refreshSoon({ isRepeat: true });
-      }
-    }
-  };
-  clearTimeout(refreshTimer);
-  refreshTimer = window.setTimeout(refresh, Math.max(REFRESH_DELAY, refreshedAt + REFRESH_PAUSE - performance.now()));
 }
 
 /** Returns the campaign if it is the subject of the report, rather than a filter. */
@@ -187,7 +163,7 @@ const filterQuery = () => new URLSearchParams([...query].filter(([name]) => name
 function showReport() {
   const chosen = selection(choice, query);
   chooseClicks(chosen);
-  return report.show({ ...chosen, interval: intervalOf(query) }, dimensionsOf(groupsOf(choice), query));
+  return report.show({ ...chosen, ...timeAxis(query) }, dimensionsOf(groupsOf(choice), query));
 }
 
 /** @type {import('./job.js').Task} */
@@ -232,7 +208,13 @@ async function dropPeriodBeforeLink() {
 /** Switches to "All time" if the panel has opened on the default period, and all clicks are older. */
 async function widenIfEmpty() {
   const shown = report;
-  if (shown.statistics?.clicks !== 0 || hasPeriod(query) || filtersOf(filterQuery()).length > 0 || choice.orphans) {
+  if (
+    !shown.statistics ||
+    hasFigures(shown.statistics) ||
+    hasPeriod(query) ||
+    filtersOf(filterQuery()).length > 0 ||
+    choice.orphans
+  ) {
     widening = 'no';
     return;
   }
@@ -285,15 +267,20 @@ function content(/** @type {Rules} */ rules) {
   const hasTotal = recorded && filtersOf(query).length === 0;
   const estimate = statistics.estimate ?? estimateOfDates(query);
   const doubt = total?.estimate && !estimate ? reasonOf(total.estimate) : '';
-  const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, total !== null, doubt) : nothing;
+  const { inactiveClicks } = statistics;
+  // The stream does not announce the visits to an inactive link.
+  const isLive = isStreaming && keepsUp(report) && inactiveClicks === undefined;
+  const status = report.counted ? nothing : freshness(isLive, report.time);
+  const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, status, doubt) : nothing;
   const action = { job, task: count };
   return html`<div class="numbers" aria-busy=${report.isLoading || isFindingDates(query)}>
     ${estimateLine([estimate], action) ?? countedLine([report.counted], action)}
     ${incompleteNotice(statistics)}
+    ${inactiveClicks ? html`<p class="notice">${icon('info')}<span>${t.statistics.inactiveVisits(inactiveClicks)}</span></p>` : nothing}
     ${
-      statistics.clicks === 0
+      !hasFigures(statistics)
         ? html`<div class="card">${hasTotal && earlier.importedVisits > 0 ? html`<dl class="figures">${allTime}</dl>` : nothing}
-          ${noClicks(choice, filterQuery(), statistics.bots, recorded?.total === 0)}</div>`
+          ${noClicks(choice, filterQuery(), statistics, recorded?.total === 0)}</div>`
         : html`${overview(statistics, report.before, query, intervalField(query), allTime)}
           ${breakdowns(groupsOf(choice), { report, statistics, query, choice, rules, action, isPublic: false })}
           ${clickLog(() => report.reload())}`
@@ -305,7 +292,7 @@ function content(/** @type {Rules} */ rules) {
 function menuItems() {
   const { code, domain = null } = choice;
   const downloads =
-    report.statistics?.clicks && !isTooLarge(report.failure)
+    report.statistics && hasFigures(report.statistics) && !isTooLarge(report.failure)
       ? downloadItems(report.statistics, selection(choice, query))
       : [];
   return [
@@ -352,7 +339,7 @@ export const statisticsPanel = {
   /** Reloads the statistics, unless they are already loading. */
   refresh() {
     link?.refresh();
-    refreshClicks();
+    refresher.refresh();
   },
 
   /** Discards all loaded results, because some of their clicks were deleted. */

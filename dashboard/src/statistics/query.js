@@ -2,7 +2,7 @@
 
 import { EMPTY } from '../api/client.js';
 import { zone } from '../api/zone.js';
-import { periodOf, defaultInterval } from './period.js';
+import { defaultInterval, periodOf, relativePeriod } from './period.js';
 
 /**
  * A Choice selects the clicks on one link, a tag, a domain or all links, or the visits that matched no link.
@@ -102,6 +102,22 @@ export function intervalOf(query, hasHours = true) {
   );
   return interval === 'hour' && !hasHours ? 'day' : interval;
 }
+
+/**
+ * Returns the parameters that a report has besides its selection. The server needs the names of "This month" and
+ * "This year" to compare them with the same days of the month or year before.
+ *
+ * @param {URLSearchParams} query
+ * @param {boolean} [hasHours] whether the server can count by hour
+ */
+export const timeAxis = (query, hasHours = true) => ({
+  period: ['month', 'year'].find((name) => name === relativePeriod(query)) ?? null,
+  interval: intervalOf(query, hasHours),
+});
+
+/** Returns whether there is something to show: clicks, or their drop to zero. */
+export const hasFigures = (/** @type {Statistics} */ { clicks, comparison }) =>
+  clicks > 0 || !!comparison?.previous.clicks;
 
 /** Returns whether two URLs differ at most in how they present the same clicks. */
 export function isSameReport(/** @type {URLSearchParams} */ one, /** @type {URLSearchParams} */ other) {

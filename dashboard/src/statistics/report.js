@@ -6,7 +6,6 @@ import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
 import { isTooLarge, unlessTooLarge } from './job.js';
 import { keepResult, keptResult } from './job-results.js';
-import { COMPARED, hasChanges } from './row-change.js';
 
 /**
  * @typedef {import('../api/client.js').Parameters} Selection
@@ -21,7 +20,7 @@ import { COMPARED, hasChanges } from './row-change.js';
 const TOP = 250;
 
 /** The API's maximum, which is requested once the user opens or downloads a list that has more values. */
-const TOP_ALL = 1_000;
+export const TOP_ALL = 1_000;
 
 /** The maximum number of domains whose unknown paths are listed. Each domain takes one request. */
 const MAX_DOMAINS = 10;
@@ -31,6 +30,19 @@ const NO_DESTINATIONS = { rules: [], defaults: [] };
 
 const withoutTags = (/** @type {Dimension[]} */ by) => by.filter((dimension) => dimension !== 'tag');
 
+/**
+ * Returns the API's parameters. A selection has its dates, and also the name of a period that the server must know.
+ *
+ * @param {Selection} selection
+ * @param {Selection} parameters replace those of the selection
+ * @returns {Selection}
+ */
+const queryOf = (selection, parameters) => ({
+  ...selection,
+  ...(selection['period'] && !parameters['from'] ? { from: null, to: null } : { period: null }),
+  ...parameters,
+});
+
 export class Report {
   /** The last response, which is kept during a reload. @type {Statistics | null} */
   statistics = null;
@@ -38,8 +50,11 @@ export class Report {
   /** The points of the previous period. Empty if it had no clicks. @type {import('./query.js').Point[]} */
   before = [];
 
-  /** The same report with the change of each row, which loads after the report is shown. @type {Statistics | null} */
-  compared = null;
+  /** Whether the rows lack their changes, because the server could count the report only without them. */
+  comparisonFailed = false;
+
+  /** The keys of each list's rows as they were last shown. Only a refresh keeps them. @type {Map<string, string[]>} */
+  orders = new Map();
 
   /** The clicks without a rule ID, by the position of their rule. @type {Value[]} */
   unrecorded = [];
@@ -56,7 +71,22 @@ export class Report {
   /** @type {unknown} */
   failure = null;
 
+  /** Whether the user waits for a request. */
   isLoading = false;
+
+  /** Whether a request is running, even in the background. */
+  isBusy = false;
+
+  /** Whether the last request has failed, even in the background. */
+  hasFailed = false;
+
+  /** When the last request started, as `performance.now()`. */
+  requestedAt = 0;
+
+  /** The time of day at which the statistics were requested, as `Date.now()`. */
+  time = 0;
+
+  #lastDuration = 0;
 
   /** @type {Selection} */
   #selection = {};
@@ -67,14 +97,29 @@ export class Report {
   #isRefused = false;
   #top = TOP;
   #loading = Promise.resolve();
-  #comparing = Promise.resolve();
   #controller = new AbortController();
   #retryTimer = 0;
   #send;
+  #compares;
 
-  /** @param {(parameters: Selection, signal: AbortSignal) => Promise<Statistics>} [send] requests statistics */
-  constructor(send = (parameters, signal) => getInZone('stats', parameters, signal)) {
+  /**
+   * @param {object} [how]
+   * @param {(parameters: Selection, signal: AbortSignal) => Promise<Statistics>} [how.send] requests statistics
+   * @param {boolean} [how.compares] whether the rows need their changes
+   */
+  constructor({ send = (parameters, signal) => getInZone('stats', parameters, signal), compares = true } = {}) {
     this.#send = send;
+    this.#compares = compares;
+  }
+
+  /** The milliseconds that the last request took, or that the running one has taken if that is more. */
+  get duration() {
+    return Math.max(this.#lastDuration, this.isBusy ? performance.now() - this.requestedAt : 0);
+  }
+
+  /** Whether the report has been requested, and needs no job. */
+  get isRefreshable() {
+    return !this.counted && !this.#isRefused && 'from' in this.#selection;
   }
 
   /**
@@ -92,7 +137,6 @@ export class Report {
         const kept = keptResult('statistics', selection);
         this.counted = withoutTags(dimensions).every((each) => kept?.value.by[each]) ? kept : null;
         this.tagsNeedJob = false;
-        this.compared = null;
       }
       this.#loading = this.#load({ isExtension: isSame });
     }
@@ -107,12 +151,9 @@ export class Report {
    */
   async count(requests, dimensions) {
     const selection = this.#selection;
-    const statistics = await requests.statistics({
-      ...selection,
-      top: TOP_ALL,
-      by: dimensions.join(','),
-      compare: true,
-    });
+    const statistics = await requests.statistics(
+      queryOf(selection, { top: TOP_ALL, by: dimensions.join(','), compare: true }),
+    );
     const result = keepResult('statistics', selection, statistics);
     if (JSON.stringify(selection) === JSON.stringify(this.#selection)) {
       this.counted = result;
@@ -124,17 +165,13 @@ export class Report {
   /** Loads as many values of a breakdown as the API provides. */
   async complete(/** @type {Dimension} */ dimension) {
     await this.#loaded();
-    if (this.#top < TOP_ALL && this.statistics?.by[dimension]?.others) {
+    const { values = [], others = 0 } = this.statistics?.by[dimension] ?? {};
+    // A list without others can still lack values of the previous period.
+    if (this.#top < TOP_ALL && (others > 0 || values.length >= TOP)) {
       this.#top = TOP_ALL;
       this.#loading = this.#load({ isExtension: true });
       await this.#loaded();
     }
-  }
-
-  /** Waits until the rows have their changes, or these have failed to load. */
-  async changesLoaded() {
-    await this.#loaded();
-    await this.#comparing;
   }
 
   /** Waits for the running request, and for any that replaces it. */
@@ -150,11 +187,9 @@ export class Report {
     this.#loading = this.#load();
   }
 
-  /** Reloads in the background, unless a request is running or the report takes a job. A temporary failure keeps the old numbers. */
+  /** Reloads in the background. A temporary failure keeps the old numbers. */
   refresh() {
-    if (!this.isLoading && !this.counted && !this.#isRefused && 'from' in this.#selection) {
-      void this.#load({ isRefresh: !this.failure });
-    }
+    void this.#load({ isRefresh: !this.failure });
   }
 
   stop() {
@@ -173,13 +208,18 @@ export class Report {
     const { signal } = this.#controller;
     const selection = { ...this.#selection, top: this.#top };
     /** @type {Request} */
-    const request = (parameters) => this.#send({ ...selection, ...parameters }, signal);
+    const request = (parameters) => this.#send(queryOf(selection, parameters), signal);
     const keepsPrevious = (isRefresh || isExtension) && !this.isLoading && this.before.length > 0;
+    const time = Date.now();
     this.isLoading = !isRefresh;
+    this.isBusy = true;
+    this.requestedAt = performance.now();
     redraw();
     try {
       const by = this.tagsNeedJob ? withoutTags(this.#dimensions) : this.#dimensions;
-      const statistics = structuredClone(this.counted?.value) ?? (await loadBreakdowns(request, by));
+      const kept = structuredClone(this.counted?.value);
+      const compared = kept ?? (this.#compares ? await loadCompared(request, by) : null);
+      const statistics = compared ?? (await loadBreakdowns(request, by));
       const unrecorded = await loadPositions(request, statistics, 'target' in selection);
       const isSame = isRefresh && JSON.stringify(statistics.by.rule) === JSON.stringify(this.statistics?.by.rule);
       const destinations = isSame ? this.destinations : await loadDestinations(this.#selection, statistics, signal);
@@ -187,27 +227,35 @@ export class Report {
         statistics.by.path = await loadPathsByDomain(request, statistics.by.path, statistics.by.link);
       }
       signal.throwIfAborted();
-      if (!keepsPrevious || statistics.previous.from !== this.statistics?.previous.from) {
+      if (!keepsPrevious || JSON.stringify(statistics.previous) !== JSON.stringify(this.statistics?.previous)) {
         this.before = [];
         void this.#loadPrevious(request, statistics);
       }
-      this.#comparing = this.#loadChanges(request, statistics);
+      if (!isRefresh) {
+        this.orders.clear();
+      }
       this.statistics = statistics;
+      this.time = time;
+      this.comparisonFailed = this.#compares && !compared;
       this.unrecorded = unrecorded;
       this.destinations = destinations;
       this.tagsNeedJob = this.#dimensions.includes('tag') && !statistics.by.tag;
       this.#isRefused = false;
+      this.hasFailed = false;
       this.failure = null;
     } catch (error) {
       if (signal.aborted) {
         return;
       }
       this.#isRefused = isTooLarge(error);
+      this.hasFailed = true;
       if (!isRefresh || (error instanceof Problem && error.status === 404)) {
         this.#fail(error);
       }
     }
+    this.#lastDuration = performance.now() - this.requestedAt;
     this.isLoading = false;
+    this.isBusy = false;
     redraw();
   }
 
@@ -216,26 +264,6 @@ export class Report {
     this.failure = error;
     if (error instanceof Problem && error.retryAfter > 0) {
       this.#retryTimer = window.setTimeout(() => this.reload(), error.retryAfter * 1000);
-    }
-  }
-
-  /** The earlier changes of the same selection stay until the new ones arrive. @param {Request} request @param {Statistics} statistics */
-  async #loadChanges(request, statistics) {
-    const by = COMPARED.filter((dimension) => statistics.by[dimension]);
-    const rowsOf = (/** @type {Statistics | null} */ report) =>
-      JSON.stringify([
-        report?.comparison?.previous.clicks,
-        by.map((each) => report?.by[each]?.values.map(({ clicks }) => clicks)),
-      ]);
-    if (this.counted || !hasChanges(statistics) || by.length === 0) {
-      this.compared = this.counted ? statistics : null;
-    } else if (rowsOf(statistics) !== rowsOf(this.compared)) {
-      try {
-        this.compared = await request({ by: by.join(','), compare: true });
-        redraw();
-      } catch {
-        // The rows show no change, as for any earlier count that is unknown. The next refresh tries again.
-      }
     }
   }
 
@@ -251,6 +279,24 @@ export class Report {
         // The chart omits the line of the previous period. The change in the totals is still shown.
       }
     }
+  }
+}
+
+/**
+ * Loads the rows with their changes in one request, so that both cover the same time.
+ *
+ * @param {Request} request
+ * @param {Dimension[]} by
+ * @returns {Promise<Statistics | null>} null if the server could not count that much
+ */
+async function loadCompared(request, by) {
+  try {
+    return await loadBreakdowns((query) => request({ ...query, compare: true }), by);
+  } catch (error) {
+    if (error instanceof Problem && (error.status >= 500 || error.status === 422) && !(error.retryAfter > 0)) {
+      return null;
+    }
+    throw error;
   }
 }
 
@@ -289,7 +335,7 @@ async function loadPositions(request, { by }, isFiltered) {
  */
 async function loadDestinations(selection, { by }, signal) {
   const hasRules = by.rule?.values.some(({ value }) => 'rule' in selection || (value && value !== 'default'));
-  const query = /** @type {Selection} */ ({ ...selection, interval: null });
+  const query = /** @type {Selection} */ ({ ...selection, period: null, interval: null });
   return selection['code'] && hasRules ? getInZone('stats/destinations', query, signal) : NO_DESTINATIONS;
 }
 

@@ -1,9 +1,8 @@
-// The change of a breakdown's row from the previous period: a quiet mark in a card, and text in a table or file.
+// The change of a breakdown's row from the previous period: in a card, a table or a file.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { number } from '../ui/format.js';
-import { icon } from '../ui/icons.js';
-import { t } from '../texts.js';
+import { locale, t } from '../texts.js';
 import { changeInPercent, percentChange } from './percent.js';
 import { rangeName } from './period.js';
 
@@ -18,14 +17,13 @@ export const COMPARED = ['link', 'source', 'utmCampaign', 'country'];
 /** @type {WeakMap<Api.Statistics, Map<string, Change>>} */
 const indexes = new WeakMap();
 
-/** Returns whether the rows can have changed. They would all be new after a period without clicks. */
-export const hasChanges = (/** @type {Api.Statistics} */ { clicks, comparison }) =>
-  clicks > 0 && !!comparison?.previous.clicks;
+const differences = new Intl.NumberFormat(locale, { signDisplay: 'exceptZero' });
 
 /** @returns {Map<string, Change>} */
 function index(/** @type {Api.Statistics} */ statistics) {
   const { by, comparison: ranges, estimate } = statistics;
-  if (!ranges || !hasChanges(statistics)) {
+  // All rows would be new after a period without clicks.
+  if (!ranges?.previous.clicks) {
     return new Map();
   }
   const [now = '', then = ''] = [ranges.current, ranges.previous].map(({ from, to }) => rangeName(from, to));
@@ -46,46 +44,39 @@ function index(/** @type {Api.Statistics} */ statistics) {
 /**
  * Returns the change of a row, if it is known.
  *
- * @param {Api.Statistics | null} compared the response to a request with `compare`
+ * @param {Api.Statistics} statistics
  * @param {Dimension} dimension
  * @param {string} key the row's key
  */
-export function changeOf(compared, dimension, key) {
-  if (!compared) {
-    return undefined;
-  }
-  const changes = indexes.get(compared) ?? index(compared);
-  indexes.set(compared, changes);
+export function changeOf(statistics, dimension, key) {
+  const changes = indexes.get(statistics) ?? index(statistics);
+  indexes.set(statistics, changes);
   return changes.get(`${dimension}/${key}`);
 }
 
 const text = (/** @type {Change} */ { current, previous, isEstimated }) =>
   `${isEstimated ? '≈' : ''}${previous === 0 ? t.statistics.newRow : percentChange(changeInPercent(current, previous))}`;
 
-/** Returns the name of the arrow, which is empty for a new or unchanged row. */
-function direction(/** @type {Change} */ { current, previous }) {
-  const percent = previous === 0 ? 0 : changeInPercent(current, previous);
-  return percent > 0 ? 'up' : percent < 0 ? 'down' : '';
-}
+/** Returns the clicks that a row has gained, which are negative for a loss. */
+export const gainOf = (/** @type {Change} */ { current, previous }) => current - previous;
 
-/** Renders an arrow, or the word for a new row. */
-export function changeMark(/** @type {Change | undefined} */ change) {
-  const arrow = change && direction(change);
-  if (!change || (!arrow && change.previous > 0)) {
-    return nothing;
-  }
-  return html`<span class="change" title=${`${text(change)}\n${change.details}`}
-    >${arrow ? html`${icon(arrow)}<span class="hidden">${text(change)}</span>` : text(change)}</span>`;
-}
+const direction = (/** @type {Change} */ change) => (gainOf(change) > 0 ? 'up' : gainOf(change) < 0 ? 'down' : '');
 
-export const changeCell = (/** @type {Change | undefined} */ change) =>
-  html`<td class="change ${change ? direction(change) : ''}" title=${change?.details ?? nothing}>${change ? text(change) : nothing}</td>`;
+/** Renders the change in a card. A row without one gets an empty cell, so that the counts stay aligned. */
+export const changeMark = (/** @type {Change | undefined} */ change) =>
+  html`<span class="change ${change ? direction(change) : ''}" title=${change?.details ?? nothing}>${change ? text(change) : nothing}</span>`;
+
+/** Renders the cells of a table: the earlier clicks, and the change in clicks and in percent. */
+export const changeCells = (/** @type {Change | undefined} */ change) =>
+  change
+    ? html`<td class="soft">${change.isEstimated ? '≈' : ''}${number(change.previous)}</td>
+      <td class="change ${direction(change)}" title=${change.details}
+        ><span class="gain">${differences.format(gainOf(change))}</span> <span>${text(change)}</span></td>`
+    : html`<td></td><td></td>`;
 
 /** Returns the headings of {@link changeColumns}. */
-export const changeHeadings = (/** @type {Api.Statistics | null} */ compared) =>
-  [t.statistics.previousPeriod, t.statistics.columns.changeInPercent].map((name) =>
-    compared?.estimate ? `${name} ≈` : name,
-  );
+export const changeHeadings = (/** @type {Api.Statistics} */ { estimate }) =>
+  [t.statistics.previousPeriod, t.statistics.columns.changeInPercent].map((name) => (estimate ? `${name} ≈` : name));
 
 /** Returns the cells of a file: the earlier clicks, and the change in percent. */
 export function changeColumns(/** @type {Change | undefined} */ change) {

@@ -15,6 +15,7 @@ import { countDestinations } from './destinations.js';
 import { destinationName, nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
+import { isPointedAt } from './refresher.js';
 import { changeMark } from './row-change.js';
 import { keepFocus } from './toolbar.js';
 import { readableHost } from '../urls/international.js';
@@ -34,6 +35,7 @@ import { readableHost } from '../urls/international.js';
  *   others
  * @property {unknown} [label] shown instead of the name
  * @property {unknown} [picture]
+ * @property {unknown} [badge] shown after the name
  * @property {string} [href]
  * @property {string | undefined} [shortUrl]
  * @property {string} [title] the title and UTM label of a link
@@ -116,10 +118,11 @@ export function destinationRows(/** @type {Context} */ context, /** @type {Value
 }
 
 /** @param {Context} context @param {Value} entry */
-function linkDetails({ query, isPublic }, { value: code, domain = null, shortUrl, title = null, utmLabel }) {
+function linkDetails({ query, isPublic }, { value: code, domain = null, shortUrl, title = null, utmLabel, inTrash }) {
   return {
     name: [title, shortLinkText(domain, code), utmLabel].filter(Boolean).join(' · '),
     label: linkLabel(domain, code, title, utmLabel),
+    badge: inTrash ? html`<span class="badge">${t.links.states.binned}</span>` : nothing,
     shortUrl,
     title: [title, utmLabel].filter(Boolean).join(' · '),
     ...(!isPublic && { href: link('link', { code, domain, ...following(query) }) }),
@@ -145,14 +148,16 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
 /**
  * @param {Context} context
  * @param {Row} entry
- * @param {number} most the clicks of the largest row, whose bar has the full width
+ * @param {object} list
+ * @param {number} list.most the clicks of the largest row, whose bar has the full width
+ * @param {boolean} list.hasChanges whether the change takes the place of the percentage, which the bar also shows
  * @param {string} medium the class that limits the row to the screen or to paper, if any
  */
-export function row(context, entry, most, medium) {
-  const { name, clicks, isRemainder, label, picture, action } = entry;
+export function row(context, entry, { most, hasChanges }, medium) {
+  const { name, clicks, isRemainder, label, picture, badge, action } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
-    >${label ?? html`<bdi>${name}</bdi>`}</span>${changeMark(entry.change)}</span>
-    <span class="count">${clicksText(entry)}</span> <span class="percent">${share(clicks, context.statistics.clicks)}</span>`;
+    >${label ?? html`<bdi>${name}</bdi>`}</span>${badge}</span>
+    <span class="count">${clicksText(entry)}</span> ${hasChanges ? changeMark(entry.change) : html`<span class="percent">${share(clicks, context.statistics.clicks)}</span>`}`;
   return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }
 
@@ -178,6 +183,25 @@ export function control({ query }, { href, filter }, content) {
   };
   return html`<button type="button" class="value" aria-pressed=${isChosen}
     @click=${toggle}>${content}</button>`;
+}
+
+/**
+ * Keeps the order of a list while the mouse rests on it, so that a refresh does not move the row that the user aims at.
+ *
+ * @param {Context} context
+ * @param {string} list identifies the list
+ * @param {string} selector matches the element around it
+ * @param {Row[]} rows
+ */
+export function inSteadyOrder({ report }, list, selector, rows) {
+  const places = new Map(isPointedAt(selector) ? report.orders.get(list)?.map((key, place) => [key, place]) : []);
+  const placeOf = (/** @type {Row} */ { key }) => places.get(key) ?? places.size;
+  const ordered = rows.toSorted((one, other) => placeOf(one) - placeOf(other));
+  report.orders.set(
+    list,
+    ordered.map(({ key }) => key),
+  );
+  return ordered;
 }
 
 export const clicksText = (/** @type {Row} */ { clicks, isEstimated }) => `${isEstimated ? '≈' : ''}${number(clicks)}`;
