@@ -159,10 +159,11 @@ for (const { name, query, words, has, zone, from, to, skip = false } of SELECTIO
         await page.goto('about:blank');
         await page.goto(url);
         await eventually(() => shownClicks(page), clicks.length);
-        assert.deepEqual(await download(page, card), rows);
+        // Links that had clicks only in the previous period have a row with 0.
+        assert.deepEqual((await download(page, card)).filter(Boolean), rows);
         await page.emulateMedia({ media: 'print' });
         const counts = page.getByRole('region', { name: card, exact: true }).locator('.count:visible');
-        await eventually(async () => (await counts.allTextContents()).map(numberIn), rows);
+        await eventually(async () => (await counts.allTextContents()).map(numberIn).filter(Boolean), rows);
         await page.emulateMedia({ media: 'screen' });
       }
       const output = await stats(server, zone, [...words, '-from', from, '-to', to]);
@@ -199,7 +200,7 @@ browserTest(
       await page.goto(url);
       await page.locator('.trend').first().waitFor();
       assert.ok((await page.locator('main').innerText()).includes(inMarch));
-      await page.getByTitle(details).click();
+      await page.getByTitle(details).first().click();
       await page.getByText(details).waitFor();
     }
     const output = await stats(server, 'UTC', ['-tag', 'sale', '-from', '2025-03-01', '-to', '2025-03-31']);

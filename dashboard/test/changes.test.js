@@ -29,6 +29,8 @@ const browserTest = browserTests({
       ...clicks('fresh', '04-02', 2),
       ...clicks('ended', '10-01', 34).map((click) => ({ ...click, country: 'FR', utmCampaign: 'harvest' })),
       ...clicks('small', '10-01', 1),
+      ...clicks('large', '08-05', 300),
+      ...clicks('large', '08-12', 1),
       ...clicks('small', '10-08', 5),
       ...clicks('large', '10-01', 20),
       ...clicks('large', '10-08', 30),
@@ -84,6 +86,11 @@ browserTest('a campaign without clicks shows its drop', async ({ page, server })
   assert.equal(await page.getByRole('region', { name: 'Devices' }).count(), 0);
   assert.deepEqual(await axeViolations(page), []);
   assert.equal((await downloadRanking(page, 'Top links'))[1], `${server.url}/ended,,0,0,34,-100`);
+});
+
+browserTest('a row that still has a click does not round to -100%', async ({ page }) => {
+  await page.goto('/-/#/statistics?from=2025-08-11&to=2025-08-17');
+  await eventually(() => marks(page), ['-99%']);
 });
 
 browserTest('Show all has the earlier count, and sorts by the clicks gained or lost', async ({ page }) => {

@@ -18,9 +18,9 @@ export function share(/** @type {number} */ part, /** @type {number} */ all) {
 /** A larger increase says only that the previous period had almost no clicks. */
 const MAX_PERCENT = 999;
 
-/** Returns the change from a count above zero, in whole percent. */
+/** Returns the change from a count above zero, in whole percent. Only a drop to zero is -100%. */
 export const changeInPercent = (/** @type {number} */ now, /** @type {number} */ then) =>
-  Math.round((100 * (now - then)) / then);
+  Math.max(Math.round((100 * (now - then)) / then), now > 0 ? -99 : -100);
 
 /** Formats a change in percent with its sign, such as +25%. */
 export const percentChange = (/** @type {number} */ percent) =>

@@ -161,7 +161,7 @@ export function showRanking(context, first, title) {
       <div class="statistics-toolbar">
         <input type="search" aria-label=${t.statistics.search} placeholder=${t.statistics.search} @input=${search.type}>
         ${hasChanges ? orderField() : nothing}
-        <button type="button" class="quiet" @click=${() => saveRanking(context, dimension, order)}>${icon('download')} ${t.statistics.downloadCsv}</button>
+        <button type="button" class="quiet" @click=${() => saveRanking(context, dimension, order)}>${icon('download')} <span class="optional">${t.statistics.downloadCsv}</span></button>
       </div>
       ${hasTabs ? html`<div class="tabs">${SOURCE_TABS.map(tab)}</div>` : nothing}
       ${lacksChanges ? comparisonError() : nothing}
