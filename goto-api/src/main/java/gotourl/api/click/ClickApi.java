@@ -109,7 +109,8 @@ public final class ClickApi {
       route("GET", "/stats/live", "followClicks", "Stream click totals as server-sent events")
           .describe(
               """
-              Sends the totals at once and then whenever they change, at most once a second. The \
+              Sends the totals at once and then whenever they change, at most once a second. A link \
+              that joins the tag or domain is included after a few seconds. The \
               response ends after ten minutes, and browsers reconnect automatically. If the caller \
               loses access, the last event has the type "problem". A cluster adds "estimate", as in "stats".\
               """)

@@ -6,12 +6,15 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
+import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.Count;
+import gotourl.click.LinkNumbers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,28 +35,24 @@ final class LiveClicks {
   /** The heartbeat interval. Proxies close a response that is idle for 30 to 60 seconds. */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(15);
 
-  /**
-   * The maximum duration of a stream. Browsers reconnect automatically when it ends, and the new
-   * stream includes links that were created or tagged in the meantime.
-   */
+  /** The maximum duration of a stream. Browsers reconnect automatically when it ends. */
   private static final Duration MAX_LENGTH = Duration.ofMinutes(10);
 
   private static final String BEGINNING = "retry: " + PAUSE.toMillis() + "\n\n";
   private static final String HEARTBEAT = ":\n\n";
 
-  private final Supplier<Count> totals;
-  private final String note;
-  private final long pauseNanos;
+  private final Supplier<ReportSource> selection;
+  private final Function<Links, Supplier<Count>> counters;
   private final CountDownLatch over = new CountDownLatch(1);
+  private ReportSource source;
+  private Supplier<Count> totals;
 
-  /**
-   * Creates a stream that polls {@code totals} for click counts. {@code links} is the number of
-   * links that those counts cover.
-   */
-  LiveClicks(Supplier<Count> totals, int links, @Nullable Estimate estimate) {
-    this.note = estimate == null ? "" : ",\"estimate\":\"" + estimate.apiName() + "\"";
-    this.totals = totals;
-    this.pauseNanos = PAUSE.toNanos() * (1 + links / LINKS_A_SECOND);
+  /** Creates a stream that polls a counter for the links that are currently selected. */
+  LiveClicks(Supplier<ReportSource> selection, Function<Links, Supplier<Count>> counters) {
+    this.selection = selection;
+    this.counters = counters;
+    this.source = selection.get();
+    this.totals = counters.apply(source.links());
   }
 
   static ApiResponse head() {
@@ -66,7 +65,6 @@ final class LiveClicks {
    * caller loses access, the last event has the type {@code problem}.
    */
   void run(StreamingApiRequest call, OutputStream out) throws IOException {
-    call.whenGivenUp(over::countDown);
     long begin = System.nanoTime();
     long lastSent = begin;
     send(out, BEGINNING);
@@ -75,8 +73,9 @@ final class LiveClicks {
     long nextPoll = begin;
     do {
       if (System.nanoTime() - nextPoll >= 0) {
-        nextPoll = System.nanoTime() + pauseNanos;
-        now = totals.get();
+        now = poll();
+        nextPoll = System.nanoTime() + pauseNanos();
+        call.whenGivenUp(over::countDown); // A search for links replaces this action.
       }
       if (!now.equals(sent)) {
         send(out, event(now));
@@ -95,16 +94,32 @@ final class LiveClicks {
     }
   }
 
+  private Count poll() {
+    ReportSource current = selection.get();
+    if (!current.equals(source)) {
+      source = current;
+      totals = counters.apply(current.links());
+    }
+    return totals.get();
+  }
+
+  private long pauseNanos() {
+    int links = source.links() instanceof LinkNumbers numbers ? numbers.size() : 1;
+    return PAUSE.toNanos() * (1 + links / LINKS_A_SECOND);
+  }
+
   private boolean isOver() throws IOException {
     try {
       // Many links are polled rarely, but the heartbeat must go on.
-      return over.await(Math.min(pauseNanos, MAX_SILENCE.toNanos()), TimeUnit.NANOSECONDS);
+      return over.await(Math.min(pauseNanos(), MAX_SILENCE.toNanos()), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       throw new IOException("interrupted", e);
     }
   }
 
   private String event(Count count) {
+    Estimate estimate = source.estimate();
+    String note = estimate == null ? "" : ",\"estimate\":\"" + estimate.apiName() + "\"";
     return "data: {\"total\":%d,\"bots\":%d%s}\n\n".formatted(count.total(), count.bots(), note);
   }
 

@@ -192,7 +192,8 @@ record StatsReport(
   }
 
   private static String percentChange(long now, long before) {
-    long percent = Math.round(100.0 * (now - before) / before);
+    // Only a drop to zero is -100%.
+    long percent = Math.max(Math.round(100.0 * (now - before) / before), now > 0 ? -99 : -100);
     return (percent < 0 ? "" : "+") + Columns.grouped(percent) + "%";
   }
 

@@ -13,7 +13,12 @@ import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
 import gotourl.http.handler.ApiHandler;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.TagName;
+import gotourl.link.Tags;
 import gotourl.support.Eventually;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
@@ -81,6 +86,28 @@ class LiveClicksTest {
       click(docs);
       assertThat(next(all)).isEqualTo("data: {\"total\":3,\"bots\":0}\n\n");
       assertThat(next(one)).as("nothing of menu").isEqualTo("data: {\"total\":1,\"bots\":0}\n\n");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aLinkThatJoinsTheSelectionIsCounted() throws IOException {
+    Link docs = link("docs");
+    click(docs);
+    try (RawClient client = follow("?tag=sale")) {
+      assertThat(next(client)).contains("\"total\":0");
+
+      LinkContent tagged =
+          docs.content()
+              .withMetadata(
+                  LinkMetadata.EMPTY.withTags(Tags.of(List.of(TagName.ofStored("sale")))));
+      server
+          .store()
+          .replace(docs.key(), LinkStore.ANY_VERSION, tagged)
+          .toCompletableFuture()
+          .join();
+
+      assertThat(next(client)).contains("\"total\":1");
     }
   }
 
