@@ -58,7 +58,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
-import gotourl.reference.TagReferences;
+import gotourl.reference.References;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import gotourl.webhook.Webhooks;
@@ -133,6 +133,8 @@ public final class Api {
     this.totals = new LinkClicks(links, clicks);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
     Shares shares = new Shares(links, directory);
+    var references =
+        new References(shares, webhooks, services.keys(), services.users(), audit, urls);
     this.sessions = services.sessions(credentials);
     services.setListener(new ExternalUserAudit(audit));
     this.base = base;
@@ -149,6 +151,7 @@ public final class Api {
             quotas,
             audit,
             links,
+            references,
             clicks.hasGroups(),
             features,
             urls,
@@ -166,7 +169,7 @@ public final class Api {
                     passwords,
                     quotas,
                     directory,
-                    new TagReferences(shares, webhooks, services.keys()),
+                    references,
                     transfer,
                     features,
                     new ListFilters(urls, jobs),
@@ -180,7 +183,7 @@ public final class Api {
                     jobs,
                     queries,
                     features.geoip()),
-                new DomainApi(urls, shares),
+                new DomainApi(urls, references),
                 new WebhookApi(webhooks),
                 access,
                 new ServerApi(server, audit),

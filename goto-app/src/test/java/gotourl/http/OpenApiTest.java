@@ -6,6 +6,7 @@ import static gotourl.http.fixture.TestAccounts.ADA;
 import static gotourl.http.fixture.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
 import gotourl.access.CredentialStore;
 import gotourl.access.PasswordPolicy;
 import gotourl.access.Scope;
@@ -47,6 +48,7 @@ import gotourl.support.SoftwarePasskey;
 import gotourl.webhook.WebhookAdministration;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -268,7 +270,26 @@ class OpenApiTest {
     all.delete(docs + "?release=true");
     all.delete(docs + "?release=true");
     all.delete(LINKS + "/terms?purge=true");
+    useDryRuns(all);
     assertThat(file.unseen()).isEmpty();
+  }
+
+  private static void useDryRuns(ApiClient all) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(all.file())) {
+      Caller admin = accounts.admin();
+      String user = TestAccounts.path(accounts.invite("ada@example.org", "editor"));
+      admin.post("links", "{'longUrl': 'https://example.org/', 'tags': ['sale']}");
+      admin.post("shares", "{'tag': 'sale'}");
+      admin.post("domains", "{'name': 'a.example'}");
+      for (String path : List.of("tags/sale", "domains/a.example", user)) {
+        admin.delete(path + "?dryRun=true");
+      }
+      admin.patch(user + "?dryRun=true", "{'disabled': true}");
+      admin.post("owners/handover?dryRun=true", "{'from': 'none', 'to': 'group:a'}");
+      var secret = ApiKey.random(new SecureRandom());
+      var _ = accounts.services().keys().replaceAdminSecret(secret).toCompletableFuture().join();
+      admin.get("secrets");
+    }
   }
 
   private void useExternalIds(ApiClient all, ApiClient reader, ApiClient writer, ApiClient stranger)

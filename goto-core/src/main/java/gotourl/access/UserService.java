@@ -63,7 +63,16 @@ public final class UserService {
 
   /** Returns a service that changes a user only if the caller still has access at that moment. */
   public UserService onlyWhile(BooleanSupplier isAuthorized) {
-    return new UserService(this, new UserWriter(credentials.users(), isAuthorized), keepsLastAdmin);
+    return new UserService(
+        this, new UserWriter(credentials.users(), isAuthorized, writer.isDryRun()), keepsLastAdmin);
+  }
+
+  /**
+   * Returns a service whose {@link #edit} and {@link #delete} check everything and save nothing.
+   */
+  public UserService dryRun() {
+    return new UserService(
+        this, new UserWriter(credentials.users(), writer.isAuthorized(), true), keepsLastAdmin);
   }
 
   /** Returns a service for one caller. Only the admin secret may remove the last admin. */
@@ -268,6 +277,7 @@ public final class UserService {
   public void delete(int number) throws UserException {
     boolean isProxyUser = get(number).isProxyUser();
     if (isProxyUser
+        && !writer.isDryRun()
         && await(credentials.revoke(number)) instanceof CredentialStore.Unsaved unsaved) {
       throw UserException.of(unsaved);
     }

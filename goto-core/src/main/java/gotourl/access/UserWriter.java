@@ -2,6 +2,7 @@ package gotourl.access;
 
 import static gotourl.concurrent.Blocking.await;
 
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -11,14 +12,15 @@ import java.util.function.Predicate;
  *
  * @param isAuthorized is checked after the user has been read. A request that changes its own user
  *     therefore cannot succeed after a change that has revoked its access.
+ * @param isDryRun whether changes are only checked
  */
-record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
+record UserWriter(UserStore store, BooleanSupplier isAuthorized, boolean isDryRun) {
 
   /** The limit on conflicts, each of which means that another change of the user has succeeded. */
   private static final int MAX_ATTEMPTS = 20;
 
   UserWriter(UserStore store) {
-    this(store, () -> true);
+    this(store, () -> true, false);
   }
 
   /** A change, which may be applied several times. */
@@ -57,13 +59,23 @@ record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
   }
 
   void delete(int number, Predicate<UserTable> keepsAdmin) throws UserException {
-    require(await(store.delete(number, keepsAdmin)));
+    require(
+        isDryRun
+            ? outcomeOf(store.latest().deletionRefusal(number, keepsAdmin))
+            : await(store.delete(number, keepsAdmin)));
   }
 
   private UserStore.Outcome put(User user, Predicate<UserTable> keepsAdmin) {
-    return PackedUser.fits(user)
-        ? await(store.put(PackedUser.of(user), keepsAdmin))
-        : UserStore.Refused.FULL;
+    if (!PackedUser.fits(user)) {
+      return UserStore.Refused.FULL;
+    }
+    return isDryRun
+        ? outcomeOf(store.latest().refusal(PackedUser.of(user), keepsAdmin))
+        : await(store.put(PackedUser.of(user), keepsAdmin));
+  }
+
+  private static UserStore.Outcome outcomeOf(Optional<UserStore.Refused> refusal) {
+    return refusal.isPresent() ? refusal.get() : new UserStore.Done();
   }
 
   private static void require(UserStore.Outcome outcome) throws UserException {

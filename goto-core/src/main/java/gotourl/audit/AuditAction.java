@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 /**
  * The actions that the audit log records. The part before the dot is the action's category.
  *
- * <p>An edit that changes nothing is not recorded, and neither are the shares that deleting a tag
- * revokes. Each step of a handover is one event. The target of an event about a personal API key is
- * its user. A change to a user's passkeys is {@link #USER_UPDATED}, and the detail {@code source}
- * marks changes that come from an identity provider or a proxy.
+ * <p>An edit that changes nothing is not recorded. Each step of a handover is one event. The target
+ * of an event about a personal API key is its user. A change to a user's passkeys is {@link
+ * #USER_UPDATED}, and the detail {@code source} marks changes that come from an identity provider
+ * or a proxy.
  */
 public enum AuditAction {
   SESSION_STARTED("session.started"),
@@ -37,11 +37,13 @@ public enum AuditAction {
   DOMAIN_CREATED("domain.created"),
   DOMAIN_UPDATED("domain.updated"),
   DOMAIN_DELETED("domain.deleted"),
+  TAG_DELETED("tag.deleted"),
   WEBHOOK_CREATED("webhook.created"),
   WEBHOOK_UPDATED("webhook.updated"),
   WEBHOOK_DELETED("webhook.deleted"),
   WEBHOOK_SECRET_ROTATED("webhook.secret-rotated"),
   SHARE_CREATED("share.created"),
+  SHARE_UPDATED("share.updated"),
   SHARE_REVOKED("share.revoked"),
   SETTINGS_CHANGED("settings.changed"),
   SETTINGS_SCOPES_CHANGED("settings.scopes-changed"),

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -34,6 +36,9 @@ public final class AuditLog implements AutoCloseable {
 
   /** The events that one page examines, which bounds the time of a filter with few matches. */
   static final int MAX_EXAMINED = 20_000;
+
+  /** The events that a search for creators examines, which bounds its time. */
+  private static final int MAX_SEARCHED = 100_000;
 
   private final AuditStore store;
   private final Duration retention;
@@ -153,10 +158,42 @@ public final class AuditLog implements AutoCloseable {
           .map(AuditEvent::target)
           .map(AuditParty::name);
     } catch (IOException | RuntimeException e) {
-      System.getLogger(AuditLog.class.getName())
-          .log(Level.WARNING, "cannot read the audit log: " + e);
+      warnOfUnreadable(e);
       return Optional.empty();
     }
+  }
+
+  /**
+   * Finds who has created these API keys and webhooks. One is missing from the result if its event
+   * has expired, was imported, is too far back or cannot be read.
+   */
+  public Map<AuditParty, AuditParty> creatorsOf(Set<AuditParty> targets) {
+    Set<String> actions =
+        Set.of(AuditAction.KEY_CREATED.label(), AuditAction.WEBHOOK_CREATED.label());
+    Map<AuditParty, AuditParty> creators = new HashMap<>();
+    AtomicLong examined = new AtomicLong();
+    AuditStore.Visitor search =
+        event -> {
+          AuditParty target = event.target();
+          boolean isCreation = actions.contains(event.action()) && !event.isImported();
+          if (isCreation && target != null && targets.contains(target)) {
+            creators.put(target, event.actor());
+          }
+          return creators.size() < targets.size() && examined.incrementAndGet() < MAX_SEARCHED;
+        };
+    try {
+      if (!targets.isEmpty()) {
+        scan(AuditIds.endOfDay(nextId()), search);
+      }
+    } catch (IOException | RuntimeException e) {
+      warnOfUnreadable(e);
+    }
+    return creators;
+  }
+
+  private static void warnOfUnreadable(Exception e) {
+    System.getLogger(AuditLog.class.getName())
+        .log(Level.WARNING, "cannot read the audit log: " + e);
   }
 
   private static final class PageBuilder implements AuditStore.Visitor {

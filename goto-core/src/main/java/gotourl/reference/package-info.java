@@ -1,4 +1,4 @@
-/** Keeps shares, webhooks and API keys in step with the tags that they name. */
+/** Finds and updates what depends on a tag, a domain or a user, such as shares and API keys. */
 @NullMarked
 package gotourl.reference;
 

@@ -1,6 +1,7 @@
 package gotourl.http;
 
 import gotourl.http.api.ApiDomainsTest;
+import gotourl.http.api.ApiEffectsTest;
 import gotourl.http.api.access.LimitedUsersTest;
 import gotourl.http.api.link.ApiAliasTest;
 import gotourl.http.api.link.ApiCodeChangeTest;
@@ -230,6 +231,11 @@ abstract class HttpSuites {
   @Nested
   class Tags extends ApiTagsTest {
     Tags() throws IOException {}
+  }
+
+  @Nested
+  class Effects extends ApiEffectsTest {
+    Effects() throws IOException {}
   }
 
   @Nested

@@ -12,6 +12,7 @@ import gotourl.api.endpoint.ApiRoute;
 import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.AuditSubject;
 import gotourl.api.endpoint.Caller;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
@@ -28,6 +29,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.service.LinkService;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
+import gotourl.reference.References;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,7 @@ public final class AccessApi {
       CreationQuotas quotas,
       AuditLog audit,
       LinkService links,
+      References references,
       boolean hasGroups,
       Features features,
       ShortUrls urls,
@@ -65,7 +68,7 @@ public final class AccessApi {
     this.bearer = new BearerAuthentication(callers, services.remoteUsers());
     this.creationAuthorization = new CreationAuthorization(quotas, audit);
     this.secrets = new ApiKeysResource(services.keys(), links.documents());
-    this.users = new UsersResource(services.users(), links.documents(), base);
+    this.users = new UsersResource(services.users(), references, base);
     this.account =
         new AccountResource(services.users(), sessions, new CodeCheck(services.twoFactor(), audit));
     this.passkeys = new PasskeysResource(services.passkeys(), account, base);
@@ -258,6 +261,7 @@ public final class AccessApi {
               A new role or limit on domains applies to the user's sessions and personal API keys \
               within one second. A new email address ends the invitation.\
               """)
+          .query(EffectsJson.DRY_RUN)
           .body(Content.mergePatch("UserChange"))
           .returns(200, "User")
           .problems(
@@ -266,10 +270,12 @@ public final class AccessApi {
           .handler((api, call) -> users(api, call).edit(call, call.variable("number")));
       userChange("DELETE", USER, "deleteUser", "Delete a user")
           .describe("This ends the user's sessions and personal API keys. Their links are kept.")
+          .query(EffectsJson.DRY_RUN)
+          .returns(200, "Effects")
           .returns(204)
           .problems(Problem.LAST_ADMIN)
           .audit(AuditAction.USER_DELETED, AuditSubject.USER)
-          .handler((api, call) -> api.users.delete(call.credential(), call.variable("number")));
+          .handler((api, call) -> api.users.delete(call, call.variable("number")));
       userChange(
               "POST",
               USER + "/invitation",

@@ -100,6 +100,9 @@ final class ApiKeyJson {
               "Whether this is a user who is authenticated by a proxy and has no API key. The scopes come from -user-scopes, based on the groups in the user's most recent request. Revoking the entry deletes the user, unless they are disabled or limited to domains.")
           .field(ApiKeyRegistration.COMPATIBILITY_ONLY, view -> view.stored.isCompatibilityKey())
           .field(ApiKeyRegistration.TIME_LIMITED_TOKENS, View::acceptsTokens)
+          .optional(
+              "adminSecret", FLAG.readOnly(), view -> view.stored.isAdminSecret() ? true : null)
+          .doc("Present and true for the server's own admin key, which commands on the server use.")
           .named("Secret");
 
   static final JsonObject<View> CREATED =
@@ -130,7 +133,8 @@ final class ApiKeyJson {
                           NAME.required(), SCOPES.required(), TAGS, QUOTA, DOMAINS, EXPIRES_AT),
                       ApiKeyRegistration.FIELDS.stream())
                   .toList())
-          .rejecting("is read-only", "number", "createdAt", "lastUsedAt", "proxyUser")
+          .rejecting(
+              "is read-only", "number", "createdAt", "lastUsedAt", "proxyUser", "adminSecret")
           .named("NewSecret");
 
   private ApiKeyJson() {}

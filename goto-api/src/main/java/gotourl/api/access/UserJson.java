@@ -14,6 +14,7 @@ import gotourl.access.Role;
 import gotourl.access.User;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.UserProfile;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ApiTypes;
 import gotourl.json.InvalidValueException;
@@ -22,6 +23,7 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.owner.Owner;
+import gotourl.reference.Effects.Effect;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +34,13 @@ import org.jspecify.annotations.Nullable;
 final class UserJson {
 
   /** A user in a response. Only the response that creates an invitation has its URL. */
-  record View(User user, @Nullable String invitationUrl, boolean isSsoOnly) {
+  record View(
+      User user,
+      @Nullable String invitationUrl,
+      boolean isSsoOnly,
+      @Nullable List<Effect> effects) {
     View(User user) {
-      this(user, null, false);
+      this(user, null, false, null);
     }
   }
 
@@ -175,6 +181,7 @@ final class UserJson {
           .optional("ssoOnly", FLAG, view -> view.isSsoOnly ? true : null)
           .doc(
               "Present and true if the link sets no password, and asks the user to use single sign-on instead.")
+          .optional(EffectsJson.FIELD, View::effects)
           .named("User");
 
   static final JsonObject<ApiTypes.Page<View>> PAGE =

@@ -2,7 +2,6 @@ package gotourl.api.access;
 
 import static gotourl.api.access.UserProblems.attempt;
 
-import gotourl.access.Credential;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
@@ -12,6 +11,7 @@ import gotourl.access.UserProfile;
 import gotourl.access.UserService;
 import gotourl.access.UserService.Reset;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -27,11 +27,11 @@ import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
-import gotourl.link.DocumentStore;
 import gotourl.link.code.Accents;
-import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
+import gotourl.reference.Effects;
+import gotourl.reference.References;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Serves {@code users}: admins invite, list, edit and delete users. */
-record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
+record UsersResource(UserService users, References references, BaseUrl base) {
 
   private static final int DEFAULT_LIMIT = 50;
 
@@ -84,7 +84,7 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
 
   /** See {@link UserService#onlyWhile}. */
   UsersResource onlyWhile(BooleanSupplier isAuthorized) {
-    return new UsersResource(users.onlyWhile(isAuthorized), documents, base);
+    return new UsersResource(users.onlyWhile(isAuthorized), references, base);
   }
 
   ApiResponse list(ApiRequest call) throws ApiException {
@@ -238,7 +238,8 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
     String email = URLEncoder.encode(invited.user().profile().email(), StandardCharsets.UTF_8);
     String url = base.url() + "/-/#invitation=" + invited.token() + "&email=" + email;
     boolean isSsoOnly = users.policy() == PasswordPolicy.SSO_ONLY;
-    return ApiResponse.json(201, UserJson.USER, new UserJson.View(invited.user(), url, isSsoOnly));
+    return ApiResponse.json(
+        201, UserJson.USER, new UserJson.View(invited.user(), url, isSsoOnly, null));
   }
 
   ApiResponse show(String number) throws ApiException {
@@ -262,16 +263,31 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
                 body.find(UserJson.GROUPS).orElse(old.groups()),
                 body.find(UserJson.DISABLED).orElse(old.isDisabled()),
                 body.find(UserJson.DOMAINS).orElse(old.domains()));
-    return UserJson.response(
-        attempt(
-            () -> users.calledBy(call.credential()).edit(number(number), change, revokesPassword)));
+    UserService service = users.calledBy(call.credential());
+    if (!call.listsEffects()) {
+      return UserJson.response(
+          attempt(() -> service.edit(number(number), change, revokesPassword)));
+    }
+    return attempt(() -> {
+      User before = users.get(number(number));
+      User after = service.dryRun().edit(before.number(), change, revokesPassword);
+      var effects = call.access().shown(references.ofChanging(before, after));
+      return ApiResponse.json(200, UserJson.USER, new UserJson.View(after, null, false, effects));
+    });
   }
 
-  ApiResponse delete(Credential caller, String number) throws ApiException {
+  ApiResponse delete(RoutedCall call, String number) throws ApiException {
+    UserService service = users.calledBy(call.credential());
     return attempt(() -> {
       User user = users.get(number(number));
-      StoreFailures.requireDone(Shares.keepLimit(documents, user.id(), user.profile().domains()));
-      users.calledBy(caller).delete(number(number));
+      service.dryRun().delete(user.number()); // A refused deletion must not revoke a share.
+      Effects effects = references.ofDeleting(user);
+      if (call.listsEffects()) {
+        references.addLeftBehind(effects, user);
+        return EffectsJson.response(effects, call.access());
+      }
+      StoreFailures.requireDone(references.apply(effects, call::audit));
+      service.delete(user.number());
       return ApiResponse.empty(204).uncached();
     });
   }

@@ -192,7 +192,7 @@ final class SharesResource {
               + MAX_PER_SUBJECT
               + " shares of a link, tag, campaign or domain. Revoke one first.");
     }
-    StoreFailures.requireDone(shares.save(share, access.allowance()));
+    StoreFailures.requireDone(shares.save(share, access.allowance(), call::audit));
     return ApiResponse.json(
             201,
             Json.SHARE,

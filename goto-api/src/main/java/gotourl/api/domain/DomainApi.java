@@ -7,13 +7,14 @@ import static gotourl.api.openapi.Operation.ResponseHeader.WARNING;
 
 import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.AuditSubject;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.message.Problem;
 import gotourl.api.openapi.Operation.Content;
 import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
 import gotourl.link.ShortUrls;
-import gotourl.link.document.Shares;
+import gotourl.reference.References;
 import java.util.List;
 
 /** The API of domains. */
@@ -21,8 +22,8 @@ public final class DomainApi {
 
   private final DomainsResource domains;
 
-  public DomainApi(ShortUrls urls, Shares shares) {
-    this.domains = new DomainsResource(urls, shares);
+  public DomainApi(ShortUrls urls, References references) {
+    this.domains = new DomainsResource(urls, references);
   }
 
   /** Returns the example of a domain for the OpenAPI document. */
@@ -63,6 +64,8 @@ public final class DomainApi {
           .handler((api, call) -> api.domains.change(call));
       route("DELETE", "/domains/{name...}", "deleteDomain", "Delete a domain that has no links")
           .needs(ADMIN)
+          .query(EffectsJson.DRY_RUN)
+          .returns(200, "Effects")
           .returns(204, WARNING)
           .problems(
               Problem.FORBIDDEN, Problem.DOMAIN_IN_USE, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)

@@ -2,6 +2,7 @@ package gotourl.api.domain;
 
 import static gotourl.concurrent.Blocking.await;
 
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -11,6 +12,7 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
+import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
@@ -24,6 +26,7 @@ import gotourl.link.service.DomainWarnings;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
+import gotourl.reference.References;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +42,10 @@ final class DomainsResource {
 
   private final ShortUrls urls;
   private final Domains domains;
-  private final Shares shares;
+  private final References references;
 
-  DomainsResource(ShortUrls urls, Shares shares) {
-    this.shares = shares;
+  DomainsResource(ShortUrls urls, References references) {
+    this.references = references;
     this.urls = urls;
     this.domains = urls.domains();
   }
@@ -78,7 +81,8 @@ final class DomainsResource {
     faults.throwIfAny();
     if (domains.current().named(input.name()).isEmpty()) {
       // A deleted domain with this name may have left shares behind.
-      StoreFailures.requireDone(shares.removeDomain(input.name()));
+      Shares shares = references.shares();
+      StoreFailures.requireDone(shares.apply(shares.withoutDomain(input.name()), call::audit));
     }
     boolean folds =
         input
@@ -166,10 +170,18 @@ final class DomainsResource {
     if (domain.number() == DomainKey.DEFAULT_NUMBER) {
       return Problem.of(Problem.DOMAIN_IN_USE, "The default domain cannot be deleted.");
     }
-    return switch (await(domains.remove(domain.number()))) {
+    boolean isDryRun = call.listsEffects();
+    Domains.Removed outcome =
+        isDryRun
+            ? await(DomainRules.findObstacle(call.access().links()::list, domain.number()))
+                .orElse(new Domains.Gone(domain))
+            : await(domains.remove(domain.number()));
+    return switch (outcome) {
+      case Domains.Gone _ when isDryRun ->
+          EffectsJson.response(references.ofDeleting(domain), call.access());
       case Domains.Gone _ -> {
         // If this fails, adding the domain again removes it from the shares.
-        var _ = shares.removeDomain(domain.name());
+        var _ = references.apply(references.ofDeleting(domain), call::audit);
         yield warn(ApiResponse.empty(204).uncached(), DomainWarnings.ofDeleting(domain));
       }
       case Domains.Missing _ -> noSuchDomain();

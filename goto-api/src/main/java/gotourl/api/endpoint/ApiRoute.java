@@ -337,7 +337,7 @@ public final class ApiRoute<F> {
       throws ApiException, IOException {
     check(api, call);
     Handler<F> target = Objects.requireNonNull(handler, "the route is always streamed");
-    if (audit == null) {
+    if (audit == null || call.listsEffects()) {
       return target.handle(api, call);
     }
     return auditor.run(

@@ -36,6 +36,7 @@ import gotourl.link.service.UrlGuard;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
+import gotourl.reference.Effects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -404,6 +405,16 @@ public final class CallerAccess {
   /** Returns the link as a response may show it. A fetched title needs the read scope. */
   public Link shown(Link link) {
     return mayRead() ? link : withTypedTitle(link, link.metadata().typedTitle());
+  }
+
+  /**
+   * Lists the effects of an action. Those on items that the caller cannot list are only counted.
+   */
+  public List<Effects.Effect> shown(Effects effects) {
+    CallerShares shares = shares();
+    return effects.shownTo(
+        allows(Scope.ADMIN),
+        share -> mayRead() && shares.manages(share) && shares.visiblePart(share).equals(share));
   }
 
   private static Link withTypedTitle(Link link, String title) {

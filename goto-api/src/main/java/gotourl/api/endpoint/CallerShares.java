@@ -8,6 +8,7 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.document.Share;
+import gotourl.link.document.ShareHandover;
 import gotourl.link.document.Shares;
 import gotourl.owner.Owner;
 import java.util.HashSet;
@@ -86,9 +87,9 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
             && shares.link(shared).filter(access.links()::mayChange).isPresent());
   }
 
-  /** Runs one step of a handover on the shares that the caller manages. */
-  public Shares.HandedOver handOver(Owner from, Owner to) {
-    return shares.handOver(from, to, this::manages, access.allowance());
+  /** Plans a handover, which moves only the shares that the caller manages. */
+  public ShareHandover handover(Owner from, Owner to) {
+    return new ShareHandover(shares, from, to, this::manages, access.links()::canAccess);
   }
 
   private boolean coversSubject(Share.Subject subject) {

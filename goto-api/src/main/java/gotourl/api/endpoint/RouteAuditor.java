@@ -11,7 +11,10 @@ import gotourl.audit.AuditLog.SignInMethod;
 import gotourl.audit.AuditParty;
 import gotourl.audit.AuditTrail;
 import gotourl.json.JsonTree;
+import gotourl.link.TagName;
 import gotourl.link.UnreachableException;
+import gotourl.link.document.Share;
+import gotourl.link.document.Shares;
 import gotourl.owner.Owner;
 import java.io.IOException;
 import java.util.HashMap;
@@ -51,12 +54,41 @@ public final class RouteAuditor {
 
   ApiResponse run(RouteAudit declared, RoutedCall routed, Handler handler) throws IOException {
     AuditedCall call = routed.audited(path -> router.get(routed, path));
-    return switch (declared) {
-      case RouteAudit.Change change -> change(change, call, handler);
-      case RouteAudit.Action action -> action(action, call, handler.handle());
-      case RouteAudit.SignIn signIn -> signIn(signIn, call, handler.handle());
-      case RouteAudit.Exempt _ -> handler.handle();
-    };
+    try {
+      return switch (declared) {
+        case RouteAudit.Change change -> change(change, call, handler);
+        case RouteAudit.Action action -> action(action, call, handler.handle());
+        case RouteAudit.SignIn signIn -> signIn(signIn, call, handler.handle());
+        case RouteAudit.Exempt _ -> handler.handle();
+      };
+    } finally {
+      routed.changedShares().forEach(change -> recordShare(change, call));
+    }
+  }
+
+  /** Describes the share too, because its ID means nothing once it is revoked. */
+  private void recordShare(Shares.Change change, AuditedCall call) {
+    Share share = change.before();
+    Map<String, @Nullable Object> details = callerDetails(call);
+    details.put("id", share.id());
+    details.put("name", share.presentation().name());
+    switch (share.subject()) {
+      case Share.OfLink link -> details.put("shortCode", link.code());
+      case Share.OfTag(TagName tag) -> details.put("tag", tag.text());
+      case Share.OfCampaign(String name) -> details.put("utmCampaign", name);
+      case Share.OfAllLinks _ -> {}
+    }
+    details.values().removeIf(""::equals);
+    AuditAction action =
+        change.after().isEmpty() ? AuditAction.SHARE_REVOKED : AuditAction.SHARE_UPDATED;
+    List<AuditChange> changes =
+        AuditChange.between(
+            domainsOf(share), change.after().map(RouteAuditor::domainsOf).orElse(Map.of()));
+    var _ = trail(call).tryRecord(action, null, changes, details);
+  }
+
+  private static Map<String, List<String>> domainsOf(Share share) {
+    return Map.of("domains", share.domains().stream().sorted().toList());
   }
 
   private ApiResponse change(RouteAudit.Change declared, AuditedCall call, Handler handler)
@@ -206,10 +238,15 @@ public final class RouteAuditor {
   }
 
   private static Map<String, @Nullable Object> details(AuditedCall call, ApiResponse response) {
-    Map<String, @Nullable Object> details = new HashMap<>();
+    Map<String, @Nullable Object> details = callerDetails(call);
     if (!isSuccess(response)) {
       details.put("unconfirmed", true);
     }
+    return details;
+  }
+
+  private static Map<String, @Nullable Object> callerDetails(AuditedCall call) {
+    Map<String, @Nullable Object> details = new HashMap<>();
     if (call.usesApiKey() && !call.caller().orElseThrow().ownership().equals(Ownership.NONE)) {
       details.put("personalKey", true);
     }

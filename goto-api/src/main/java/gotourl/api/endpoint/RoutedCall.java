@@ -15,9 +15,11 @@ import gotourl.json.JsonType;
 import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.document.Shares;
 import gotourl.link.redirect.SimulatedVisit;
 import gotourl.link.service.VersionMatch;
 import gotourl.link.url.RequestUrl;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,8 @@ public final class RoutedCall implements ApiRequest {
   private final @Nullable CallerAccess access;
   private final @Nullable List<Parameter> parameters;
   private final Optional<String> domain;
+
+  private final List<Shares.Change> changedShares = new ArrayList<>();
 
   /** The result of {@link #link}, so that a guard and its handler concern the same link. */
   private @Nullable LinkName link;
@@ -168,6 +172,20 @@ public final class RoutedCall implements ApiRequest {
             RequestField.texts(this, declared(Spec.class), faults), parameter, faults);
     faults.throwIfAny();
     return isSet;
+  }
+
+  /** Returns whether the request only asks for its {@linkplain EffectsJson effects}. */
+  public boolean listsEffects() throws ApiException {
+    return declared.contains(EffectsJson.DRY_RUN) && flag(EffectsJson.DRY_RUN);
+  }
+
+  /** Adds a side effect on a share to the audit log. The route must declare what it audits. */
+  public void audit(Shares.Change change) {
+    changedShares.add(change);
+  }
+
+  List<Shares.Change> changedShares() {
+    return changedShares;
   }
 
   @Override

@@ -15,6 +15,7 @@ import gotourl.api.endpoint.ApiRoute;
 import gotourl.api.endpoint.ApiRoute.Guard;
 import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.ApiRoute.Streaming;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.endpoint.RouteGuards;
@@ -36,7 +37,7 @@ import gotourl.link.service.Passwords;
 import gotourl.owner.OwnerDirectory;
 import gotourl.qr.ImageFormat;
 import gotourl.qr.QrArchive;
-import gotourl.reference.TagReferences;
+import gotourl.reference.References;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
 import java.util.List;
@@ -71,7 +72,7 @@ public final class LinkApi {
       Passwords passwords,
       CreationQuotas quotas,
       OwnerDirectory directory,
-      TagReferences tagReferences,
+      References references,
       Transfer transfer,
       Features features,
       ListFilters filters,
@@ -95,9 +96,9 @@ public final class LinkApi {
     this.qrArchives = new QrArchiveResource(selected, urls);
     this.csv = new LinksCsvResource(selected, transfer);
     this.icons = new IconResource(features.icons());
-    this.tags = new TagsResource(links.tags(), tagReferences);
+    this.tags = new TagsResource(links.tags(), references);
     this.hosts = new HostResource(links.changes().hostDisabling());
-    this.owners = new OwnersResource(mapper::of);
+    this.owners = new OwnersResource(mapper::of, references);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
   }
 
@@ -181,6 +182,8 @@ public final class LinkApi {
           TagsResource.Json.TAG,
           TagsResource.Json.PAGE,
           TagsResource.Json.CHANGE,
+          EffectsJson.EFFECT,
+          EffectsJson.LIST,
           OwnersResource.Json.HANDOVER,
           OwnersResource.Json.STEP,
           OwnersResource.Json.LIST,
@@ -572,21 +575,26 @@ public final class LinkApi {
           .needs(WRITE)
           .guard(TAG_IS_WRITABLE)
           .body(Content.mergePatch("TagChange"))
-          .returns(200, "Tag")
-          .returns(204)
+          .returns(200, "Tag", WARNING)
+          .returns(204, WARNING)
           .problems(
               Problem.TAG_TAKEN,
               Problem.TAG_IN_USE,
               Problem.REFUSED,
               Problem.NOT_SAVED,
               Problem.OUTCOME_UNKNOWN)
+          .auditExempt("it records only the shares that it has to revoke after a failure")
           .handler((api, call) -> api.tags.rename(call));
       route("DELETE", "/tags/{tag...}", "deleteTag", "Remove a tag from all links")
-          .describe("This does not create new versions of the tagged links.")
+          .describe(
+              "This revokes the tag's shares. It does not create new versions of the tagged links.")
           .needs(WRITE)
           .guard(TAG_IS_WRITABLE)
+          .query(EffectsJson.DRY_RUN)
+          .returns(200, "Effects")
           .returns(204, WARNING)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.TAG_DELETED, "tag")
           .handler((api, call) -> api.tags.delete(call));
     }
 
@@ -609,6 +617,7 @@ public final class LinkApi {
               """)
           .needs(WRITE)
           .guard(RouteGuards.changesLinksOfOthers())
+          .query(EffectsJson.DRY_RUN)
           .body(Content.json("Handover"))
           .returns(200, "HandoverStep")
           .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)

@@ -5,9 +5,9 @@ import static gotourl.json.JsonType.FLAG;
 import static gotourl.json.JsonType.TEXT;
 
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
@@ -19,21 +19,27 @@ import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.Edited;
-import gotourl.link.document.Shares;
+import gotourl.link.document.ShareHandover;
 import gotourl.link.service.Handover;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
+import gotourl.owner.OwnerRules;
+import gotourl.reference.Effects.Effect;
+import gotourl.reference.References;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code owners}: finds users and groups, and hands an owner's links over to another.
  *
  * @param failures maps a failed change to its response
  */
-record OwnersResource(BiFunction<Edited, CallerAccess, ApiResponse> failures) {
+record OwnersResource(
+    BiFunction<Edited, CallerAccess, ApiResponse> failures, References references) {
 
   private static final int DEFAULT_LIMIT = 20;
 
@@ -62,7 +68,7 @@ record OwnersResource(BiFunction<Edited, CallerAccess, ApiResponse> failures) {
     return ApiResponse.json(200, Json.LIST, found);
   }
 
-  ApiResponse handOver(ApiRequest call, CallerAccess access) throws ApiException {
+  ApiResponse handOver(RoutedCall call, CallerAccess access) throws ApiException {
     OwnerText owners = new OwnerText(access);
     Parties parties =
         ContentTypes.read(call, ContentTypes.JSON, Json.HANDOVER, new Parties(owners));
@@ -74,36 +80,42 @@ record OwnersResource(BiFunction<Edited, CallerAccess, ApiResponse> failures) {
     AtomicBoolean isWanted = new AtomicBoolean(true);
     call.whenGivenUp(() -> isWanted.set(false));
     Handover handover = new Handover(access.links(), from, to, access.author(), System::nanoTime);
-    return switch (handover.run(isWanted::get)) {
-      case Handover.Step step when handover.exceedsNewOwnersDomains(access.directory()) ->
-          withShares(step, parties, access)
-              .withWarning(
-                  "owner-lacks-domain",
-                  "The new owner is limited to other domains, and cannot see some of these links. An admin can add the domains to the user.");
-      case Handover.Step step -> withShares(step, parties, access);
-      case Handover.Failed(Edited.OwnerRefused refused) ->
-          OwnerText.error(Json.TO.name(), to, refused.reason()).response();
-      case Handover.Failed(Edited reason) -> failures.apply(reason, access);
-    };
-  }
-
-  /** Continues with the shares once all links have been handed over. */
-  private static ApiResponse withShares(Handover.Step links, Parties parties, CallerAccess access)
-      throws ApiException {
-    if (!links.isDone()) {
-      return ApiResponse.json(200, Json.STEP, new HandoverProgress(links.changed(), 0, false));
+    Optional<OwnerRules.Refusal> refusal = handover.refusal();
+    if (refusal.isPresent()) {
+      return OwnerText.error(Json.TO.name(), to, refusal.get()).response();
     }
-    Shares.HandedOver shares = access.shares().handOver(parties.from, parties.to);
+    ShareHandover plan = access.shares().handover(from, to);
+    if (call.listsEffects()) {
+      var effects = access.shown(references.ofHandover(plan));
+      return ApiResponse.json(200, Json.STEP, new HandoverProgress(0, 0, true, effects));
+    }
+    ShareHandover.Step shares = plan.run(access.allowance(), handover::handOverFirst);
+    Handover.Outcome links =
+        shares.isDone()
+            ? handover.run(isWanted::get)
+            : new Handover.Step(handover.changed(), false);
     // A step that has changed something must succeed. The next one reports a lasting failure.
-    if (links.changed() == 0 && shares.count() == 0) {
+    if (shares.count() == 0) {
       StoreFailures.requireDone(shares.outcome());
+      if (links instanceof Handover.Failed(Edited reason)) {
+        return reason instanceof Edited.OwnerRefused refused
+            ? OwnerText.error(Json.TO.name(), to, refused.reason()).response()
+            : failures.apply(reason, access);
+      }
     }
-    return ApiResponse.json(
-        200, Json.STEP, new HandoverProgress(links.changed(), shares.count(), shares.isDone()));
+    boolean isDone = links instanceof Handover.Step step && step.isDone();
+    var progress = new HandoverProgress(handover.changed(), shares.count(), isDone, null);
+    ApiResponse response = ApiResponse.json(200, Json.STEP, progress);
+    return handover.exceedsNewOwnersDomains(access.directory())
+        ? response.withWarning(
+            "owner-lacks-domain",
+            "The new owner is limited to other domains, and cannot see some of these links. An admin can add the domains to the user.")
+        : response;
   }
 
-  /** The links and shares that one request has handed over. */
-  record HandoverProgress(long links, long shares, boolean isDone) {}
+  /** The links and shares that one request has handed over, or the effects in a dry run. */
+  record HandoverProgress(
+      long links, long shares, boolean isDone, @Nullable List<Effect> effects) {}
 
   /** The owners in a handover request. */
   static final class Parties {
@@ -144,6 +156,7 @@ record OwnersResource(BiFunction<Edited, CallerAccess, ApiResponse> failures) {
             .doc("False if the request must be repeated.")
             .optional("shares", COUNT, step -> step.shares == 0 ? null : step.shares)
             .doc("The number of shares that this request handed over. Omitted if there were none.")
+            .optional(EffectsJson.FIELD, HandoverProgress::effects)
             .named("HandoverStep");
 
     private static final JsonObject<OwnerDirectory.Entry> ENTRY =

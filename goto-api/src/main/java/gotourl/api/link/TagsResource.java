@@ -9,6 +9,7 @@ import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerTags;
+import gotourl.api.endpoint.EffectsJson;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -33,7 +34,8 @@ import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
 import gotourl.link.code.Accents;
 import gotourl.link.service.AccessibleTags;
-import gotourl.reference.TagReferences;
+import gotourl.reference.Effects;
+import gotourl.reference.References;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -49,9 +51,9 @@ final class TagsResource {
 
   private final TagStore tags;
 
-  private final TagReferences references;
+  private final References references;
 
-  TagsResource(TagStore tags, TagReferences references) {
+  TagsResource(TagStore tags, References references) {
     this.tags = tags;
     this.references = references;
   }
@@ -117,9 +119,10 @@ final class TagsResource {
     if (!keys.isEmpty() && find(name).isPresent() && find(wanted.get()).isEmpty()) {
       return inUse(name, wanted.get(), keys, call.access());
     }
+    boolean merges = references.mergesWebhookFilters(name, wanted.get());
     return switch (await(tags.rename(name, wanted.get()))) {
       case TagStore.Known(Tag tag) -> {
-        DocumentStore.Outcome followed = references.follow(name, tag.name());
+        DocumentStore.Outcome followed = references.follow(name, tag.name(), call::audit);
         if (followed instanceof Unsaved unsaved) {
           yield StoreFailures.outcomeUnknown(
               "the tag's webhooks and shares were not all updated: " + unsaved.cause().message(),
@@ -127,7 +130,12 @@ final class TagsResource {
               unsaved.retryAfter());
         }
         StoreFailures.requireDone(followed);
-        yield shown(tag, call.access());
+        ApiResponse response = shown(tag, call.access());
+        yield merges
+            ? response.withWarning(
+                "webhooks-gain-tag",
+                "Webhooks that are limited to the new name also get the events of this tag's links.")
+            : response;
       }
       case TagStore.NameTaken(Tag holder) ->
           Problem.of(
@@ -164,10 +172,19 @@ final class TagsResource {
         : ApiResponse.empty(204).uncached();
   }
 
-  private static ApiResponse warn(ApiResponse response, List<TagReferences.Warning> warnings) {
+  private static ApiResponse warn(ApiResponse response, Effects effects) {
     ApiResponse warned = response;
-    for (TagReferences.Warning warning : warnings) {
-      warned = warned.withWarning(warning.code(), warning.message());
+    if (effects.has(Effects.Kind.KEY_LOSES_LINKS)) {
+      warned =
+          warned.withWarning(
+              "keys-keep-tag",
+              "API keys that are limited to this tag can no longer access its links.");
+    }
+    if (effects.has(Effects.Kind.WEBHOOK_LOSES_EVENTS)) {
+      warned =
+          warned.withWarning(
+              "webhooks-keep-tag",
+              "Webhooks that are limited to this tag no longer get the events of its links.");
     }
     return warned;
   }
@@ -182,9 +199,15 @@ final class TagsResource {
 
   ApiResponse delete(RoutedCall call) throws ApiException {
     TagName name = CallerTags.parse(call.variable("tag"));
-    StoreFailures.requireDone(references.release(name));
+    Effects effects = references.ofDeleting(name);
+    if (call.listsEffects()) {
+      return find(name)
+          .map(_ -> EffectsJson.response(effects, call.access()))
+          .orElseThrow(AccessDenied::noSuchTag);
+    }
+    StoreFailures.requireDone(references.apply(effects, call::audit));
     return switch (await(tags.delete(name))) {
-      case TagStore.Gone _ -> warn(ApiResponse.empty(204).uncached(), references.ofDeleting(name));
+      case TagStore.Gone _ -> warn(ApiResponse.empty(204).uncached(), effects);
       case TagStore.NoSuchTag _ -> throw AccessDenied.noSuchTag();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };

@@ -128,6 +128,7 @@ final class Examples {
        {"owner": "user:4f9c2a71d03b", "name": "Ada Lovelace", "email": "ada@example.org"},
        {"owner": "group:marketing", "name": "marketing", "email": null}]}},
      "Handover": {"value": {"from": "ada@example.org", "to": "group:marketing"}},
+     "Effects": {"value": {"effects": [{"type": "share-revoked", "permanent": true, "count": 1, "items": [{"id": "4f9c2a71d03b", "name": "Spring sale"}]}]}},
      "HandoverStep": {"value": {"changed": 12, "done": true}},
      "Domain": {"value": %2$s},
      "DomainList": {"value": {"domains": [%2$s]}},

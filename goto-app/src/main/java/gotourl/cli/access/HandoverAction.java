@@ -5,6 +5,7 @@ import gotourl.cli.client.HttpReply;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.output.Progress;
 import gotourl.cli.output.ResultPrinter;
+import gotourl.cli.remote.EffectList;
 import gotourl.cli.remote.UserLookup;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
@@ -25,6 +26,20 @@ final class HandoverAction {
     String from = input.at(1);
     String to = input.at(2);
     Map<String, @Nullable Object> request = Map.of("from", owner(api, from), "to", owner(api, to));
+    EffectList.run(
+        input,
+        results,
+        query -> api.post("owners/handover" + query, request),
+        () -> handOver(api, request, from, to, results));
+  }
+
+  private static void handOver(
+      ApiClient api,
+      Map<String, @Nullable Object> request,
+      String from,
+      String to,
+      ResultPrinter results)
+      throws CommandException {
     AtomicLong changed = new AtomicLong();
     long shares = 0;
     Set<String> warnings = new LinkedHashSet<>();

@@ -8,6 +8,7 @@ import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
 import gotourl.cli.output.Columns;
 import gotourl.cli.output.ResultPrinter;
+import gotourl.cli.remote.EffectList;
 import gotourl.cli.remote.RemoteAction;
 import gotourl.cli.remote.RemoteCommandGroup;
 import gotourl.cli.remote.UserLookup;
@@ -18,7 +19,6 @@ import gotourl.json.JsonTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,8 @@ public final class UsersCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(SEARCH, NAME, EMAIL, ROLE, GROUP, DOMAINS, REVOKE, RECONNECT);
+    return List.of(
+        SEARCH, NAME, EMAIL, ROLE, GROUP, DOMAINS, REVOKE, RECONNECT, EffectList.DRY_RUN);
   }
 
   @Override
@@ -87,8 +88,11 @@ public final class UsersCommand extends RemoteCommandGroup {
             this::signOut)
         .add(
             "disable USER: blocks a user, and permanently ends their sessions, personal API keys and invitation.",
-            setDisabled(true))
-        .add("enable USER: lets a disabled user sign in again.", setDisabled(false))
+            UsersCommand::disable)
+        .accepting(List.of(EffectList.DRY_RUN))
+        .add(
+            "enable USER: lets a disabled user sign in again.",
+            (api, input, results) -> setDisabled(api, user(api, input), false, results))
         .add(
             "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke. -reconnect invites a user of single sign-on again, for a new provider or identity.",
             this::reset)
@@ -102,9 +106,11 @@ public final class UsersCommand extends RemoteCommandGroup {
         .add(
             "handover FROM TO: gives all links of one owner to another. Each is an email address, group:NAME, me, none, or"
                 + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
-                + " run this too. Shared statistics are not revoked; see \"goto shares\".",
+                + " run this too. The owner's shares go along.",
             HandoverAction::run)
+        .accepting(List.of(EffectList.DRY_RUN))
         .add("rm USER: permanently deletes a user. Their links are kept.", this::remove)
+        .accepting(List.of(EffectList.DRY_RUN))
         .add(
             "recover USER: enables a user, makes them an admin of all domains and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
             this::recover);
@@ -203,16 +209,23 @@ public final class UsersCommand extends RemoteCommandGroup {
     }
   }
 
-  private static RemoteAction setDisabled(boolean isDisabled) {
-    return (api, input, results) -> {
-      Account user = user(api, input);
-      Optional<String> shares = isDisabled ? shareReminder(api, user) : Optional.empty();
-      String done = (isDisabled ? "disabled " : "enabled ") + user.description();
-      results.print(
-          api.patch(user.path(), Map.of("disabled", isDisabled), ""),
-          _ -> List.of(done + api.locationSuffix()));
-      shares.ifPresent(results::note);
-    };
+  private static void disable(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Account user = user(api, input);
+    EffectList.run(
+        input,
+        results,
+        query -> api.patch(user.path() + query, Map.of("disabled", true), ""),
+        () -> setDisabled(api, user, true, results));
+  }
+
+  private static void setDisabled(
+      ApiClient api, Account user, boolean isDisabled, ResultPrinter results)
+      throws CommandException {
+    String done = (isDisabled ? "disabled " : "enabled ") + user.description();
+    results.print(
+        api.patch(user.path(), Map.of("disabled", isDisabled), ""),
+        _ -> List.of(done + api.locationSuffix()));
   }
 
   private void signOut(ApiClient api, CommandInput input, ResultPrinter results)
@@ -265,12 +278,19 @@ public final class UsersCommand extends RemoteCommandGroup {
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     Account user = user(api, input);
-    Optional<String> shares = shareReminder(api, user);
+    EffectList.run(
+        input,
+        results,
+        query -> api.delete(user.path() + query, ""),
+        () -> delete(api, user, results));
+  }
+
+  private static void delete(ApiClient api, Account user, ResultPrinter results)
+      throws CommandException {
     var _ = api.delete(user.path(), "");
     results.print(
         Map.of("removed", new Numeral(user.number())),
         "deleted " + user.description() + api.locationSuffix());
-    shares.ifPresent(results::note);
     if (!user.signIn().equals("password")) {
       results.note("their next single sign-on creates a new user; disable a user to keep them out");
     }
@@ -363,23 +383,5 @@ public final class UsersCommand extends RemoteCommandGroup {
 
   private static void printDetails(HttpReply reply, ResultPrinter results) throws CommandException {
     results.print(reply, _ -> UserReport.details(new Account(reply.object())));
-  }
-
-  /**
-   * Returns a reminder of the shares that a user has created, if there are any. Call it before the
-   * user loses access, because the user may be the caller.
-   */
-  private static Optional<String> shareReminder(ApiClient api, Account user)
-      throws CommandException {
-    List<String> ids =
-        api.get("shares").list("shares").stream()
-            .filter(share -> JsonTree.text(user.json(), "id").equals(share.get("createdBy")))
-            .map(share -> JsonTree.text(share, "id"))
-            .toList();
-    return ids.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "the statistics that this user has shared stay public until you run \"goto shares revoke ID\": "
-                + String.join(", ", ids));
   }
 }

@@ -8,6 +8,7 @@ import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
 import gotourl.cli.output.Columns;
 import gotourl.cli.output.ResultPrinter;
+import gotourl.cli.remote.EffectList;
 import gotourl.cli.remote.RemoteAction;
 import gotourl.cli.remote.RemoteCommandGroup;
 import gotourl.console.CommandException;
@@ -51,6 +52,10 @@ public final class DomainsCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
+    return Stream.concat(initial().stream(), Stream.of(EffectList.DRY_RUN)).toList();
+  }
+
+  private static List<CommandOption> initial() {
     return Stream.concat(editable().stream(), Stream.of(CASE_SENSITIVE)).toList();
   }
 
@@ -87,10 +92,11 @@ public final class DomainsCommand extends RemoteCommandGroup {
     return table
         .add("[list]: prints all domains with the options that are set.", this::list)
         .add("add NAME: adds a domain. Its DNS record must point to the server.", this::add)
-        .accepting(ownOptions())
+        .accepting(initial())
         .add("edit NAME: changes the given options. DEFAULT is the default domain.", this::edit)
         .accepting(editable())
-        .add("rm NAME: removes a domain that has no links.", this::remove);
+        .add("rm NAME: removes a domain that has no links.", this::remove)
+        .accepting(List.of(EffectList.DRY_RUN));
   }
 
   private void list(ApiClient api, CommandInput input, ResultPrinter results)
@@ -158,9 +164,16 @@ public final class DomainsCommand extends RemoteCommandGroup {
 
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    var _ = results.warn(api.delete(path(input), ""));
-    results.print(
-        Map.of("removed", input.at(1)), "removed the domain " + input.at(1) + api.locationSuffix());
+    EffectList.run(
+        input,
+        results,
+        query -> api.delete(path(input) + query, ""),
+        () -> {
+          var _ = results.warn(api.delete(path(input), ""));
+          results.print(
+              Map.of("removed", input.at(1)),
+              "removed the domain " + input.at(1) + api.locationSuffix());
+        });
   }
 
   private static String path(CommandInput input) {

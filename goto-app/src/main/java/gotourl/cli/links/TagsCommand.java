@@ -8,6 +8,7 @@ import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
 import gotourl.cli.output.Columns;
 import gotourl.cli.output.ResultPrinter;
+import gotourl.cli.remote.EffectList;
 import gotourl.cli.remote.RemoteAction;
 import gotourl.cli.remote.RemoteCommandGroup;
 import gotourl.console.CommandException;
@@ -26,16 +27,17 @@ public final class TagsCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(ListOptions.GROUP_CODES);
+    return List.of(ListOptions.GROUP_CODES, EffectList.DRY_RUN);
   }
 
   @Override
   public Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
     return table
         .add("[list]: prints all tags with their link counts.", this::list)
-        .accepting(ownOptions())
+        .accepting(List.of(ListOptions.GROUP_CODES))
         .add("rename TAG NEW: renames a tag on all links.", this::rename)
-        .add("rm TAG: removes a tag from all links.", this::remove)
+        .add("rm TAG: removes a tag from all links, and revokes its shares.", this::remove)
+        .accepting(List.of(EffectList.DRY_RUN))
         .withUsageError(input ->
             "\"goto tags\" expects \"list\", \"rename TAG NEW\" or \"rm TAG\", not "
                 + String.join(" ", input.arguments()));
@@ -44,10 +46,16 @@ public final class TagsCommand extends RemoteCommandGroup {
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     String tag = input.at(1);
-    var _ = results.warn(api.delete(path(tag), ""));
-    results.print(
-        Map.of("removed", tag),
-        "removed the tag " + tag + " from all links" + api.locationSuffix());
+    EffectList.run(
+        input,
+        results,
+        query -> api.delete(path(tag) + query, ""),
+        () -> {
+          var _ = results.warn(api.delete(path(tag), ""));
+          results.print(
+              Map.of("removed", tag),
+              "removed the tag " + tag + " from all links" + api.locationSuffix());
+        });
   }
 
   private static String path(String tag) {

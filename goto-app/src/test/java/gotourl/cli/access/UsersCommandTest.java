@@ -129,7 +129,10 @@ class UsersCommandTest {
     PersonalKey key = createKey(accept(invite(ADA, "Ada")), "laptop");
     assertThat(server.runAs(key.secret(), "list").code()).isZero();
 
-    assertThat(server.run("users", "disable", ADA).line()).startsWith("disabled user 2 (" + ADA);
+    assertThat(server.run("users", "disable", ADA).out())
+        .singleElement()
+        .asString()
+        .startsWith("disabled user 2 (" + ADA);
     assertThat(row(ADA)).contains("disabled");
     assertFails(ExitCode.FAILED, "The user is disabled. Enable the user first.", "reset", ADA);
 

@@ -51,6 +51,32 @@ class OwnerCommandsTest {
   }
 
   @Test
+  void aDryRunPrintsTheEffectsThatTheCommandThenReports() throws Exception {
+    String ada = keyOf(invite(ADA, "Ada", "editor"));
+    server.runAs(ada, "add", URL, "-code=a", "-tags=sale").line();
+    server.runAs(ada, "shares", "add", "-tag=sale").line();
+    server.run("domains", "add", "a.example");
+
+    assertThat(server.run("users", "disable", ADA, "-dry-run").out())
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("personal API keys that are permanently revoked"),
+            line -> assertThat(line).startsWith("shares that stay public"));
+    assertThat(server.run("users", "rm", ADA, "-dry-run").out()).hasSize(2);
+    assertThat(server.run("users", "handover", ADA, "group:a", "-dry-run").out())
+        .singleElement()
+        .asString()
+        .startsWith("shares that go to the new owner: \"sale\" (ID ");
+    assertThat(server.run("domains", "rm", "a.example", "-dry-run", "-json").out())
+        .containsExactly("{\"effects\":[]}");
+    List<String> effects = server.runAs(ada, "tags", "rm", "sale", "-dry-run").out();
+    assertThat(effects)
+        .singleElement()
+        .asString()
+        .startsWith("shares that are permanently revoked");
+    assertThat(server.runAs(ada, "tags", "rm", "sale").err()).asString().contains(effects);
+  }
+
+  @Test
   void anOwnerIsAnEmailAddressAGroupMeOrNull() throws Exception {
     String ada = keyOf(invite(ADA, "Ada", "editor"));
     invite(BOB, "Bob", "member");
@@ -156,7 +182,7 @@ class OwnerCommandsTest {
     for (String command : List.of("disable 2", "rm 2")) {
       assertThat(server.run(("users " + command).split(" ")).err())
           .as(command)
-          .singleElement()
+          .last()
           .asString()
           .contains(id, "goto shares revoke");
     }

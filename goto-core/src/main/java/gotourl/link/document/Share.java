@@ -188,6 +188,10 @@ public record Share(
     return onlyDomain().filter(_ -> subject instanceof OfAllLinks);
   }
 
+  boolean isCreatedBy(Owner owner) {
+    return !owner.isNone() && creator.id.equals(owner.text());
+  }
+
   public boolean hasSameCreatorAs(Share other) {
     return creator.id.equals(other.creator.id);
   }

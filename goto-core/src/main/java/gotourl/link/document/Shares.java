@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -39,12 +40,16 @@ public record Shares(LinkService links, OwnerDirectory owners) {
   /** The time after which the search for any private link assumes that there is one. */
   private static final Duration MAX_SEARCH = Duration.ofSeconds(3);
 
-  /** The limit on the shares that one step of a handover saves, which it does one by one. */
-  private static final int MAX_HANDED_OVER = 100;
+  /** A change that an action makes to a share. An empty result revokes it. */
+  public record Change(Share before, Optional<Share> after) {}
 
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public List<Share> all() {
     return Share.all(links.documents());
+  }
+
+  public List<Share> createdBy(Owner user) {
+    return all().stream().filter(share -> share.isCreatedBy(user)).toList();
   }
 
   public Optional<Share> withId(String id) {
@@ -87,6 +92,11 @@ public record Shares(LinkService links, OwnerDirectory owners) {
       case Share.OfAllLinks _ -> !publicDomains(share.domains()).isEmpty();
       case Share.OfTag _, Share.OfCampaign _ -> true;
     };
+  }
+
+  /** Returns whether a share would show statistics if its creator had this domain limit. */
+  public boolean worksWithin(Share share, Set<String> limit) {
+    return share.within(limit).filter(this::isActive).isPresent();
   }
 
   private static boolean hasOwner(Share.OfLink shared, Link link) {
@@ -157,7 +167,7 @@ public record Shares(LinkService links, OwnerDirectory owners) {
    * Saves a new share. If there is no room, it first removes the same creator's shares of deleted
    * links, or everyone's for an admin.
    */
-  public Outcome save(Share share, Allowance allowance) {
+  public Outcome save(Share share, Allowance allowance, Consumer<Change> log) {
     Outcome outcome = add(share, allowance);
     if (!(outcome instanceof DocumentStore.NoRoom)) {
       return outcome;
@@ -167,11 +177,11 @@ public record Shares(LinkService links, OwnerDirectory owners) {
             .filter(each -> allowance == Allowance.ADMIN || each.hasSameCreatorAs(share))
             .filter(each -> each.subject() instanceof Share.OfLink shared && link(shared).isEmpty())
             .toList();
-    outcome = forEach(orphaned, this::revoke);
+    outcome = apply(changes(orphaned, _ -> Optional.empty()), log);
     return outcome.equals(DONE) ? add(share, allowance) : outcome;
   }
 
-  private Outcome add(Share share, Allowance allowance) {
+  Outcome add(Share share, Allowance allowance) {
     return allowance.put(links.documents(), Share.documentName(share.id()), share.body());
   }
 
@@ -183,82 +193,67 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return await(links.documents().delete(Share.documentName(share.id())));
   }
 
-  /** Revokes the shares of a tag, so that they cannot reveal a later one of that name. */
-  public Outcome revokeAll(Share.OfTag subject) {
-    return forEach(of(subject), this::revoke);
+  /** Plans to revoke the shares of a tag, so that they cannot reveal a later one of that name. */
+  public List<Change> withoutTag(TagName tag) {
+    return changes(of(new Share.OfTag(tag)), _ -> Optional.empty());
   }
 
-  /** Removes a domain from all shares, so that they cannot reveal a later one of that name. */
-  public Outcome removeDomain(String name) {
-    return narrow(links.documents(), share -> share.retainDomains(each -> !each.equals(name)));
+  /** Plans to remove a domain from all shares, so that they cannot reveal a later one. */
+  public List<Change> withoutDomain(String name) {
+    return changes(all(), share -> share.retainDomains(each -> !each.equals(name)));
   }
 
-  /** Saves a user's domain limit in their shares, so that it still applies without the user. */
-  public static Outcome keepLimit(DocumentStore documents, Owner user, Set<String> limit) {
-    return keepLimit(documents, share -> share.creator().id().equals(user.text()), limit);
+  /** Plans to save a user's domain limit in their shares, so that it applies without the user. */
+  public List<Change> withLimitOf(Owner user, Set<String> limit) {
+    return changes(createdBy(user), share -> share.within(limit));
   }
 
   /** Saves a domain limit in the selected shares, and revokes those that it leaves empty. */
   public static Outcome keepLimit(
       DocumentStore documents, Predicate<Share> isSelected, Set<String> limit) {
-    return narrow(
-        documents, share -> isSelected.test(share) ? share.within(limit) : Optional.of(share));
+    List<Share> selected = Share.all(documents).stream().filter(isSelected).toList();
+    return apply(documents, changes(selected, share -> share.within(limit)), _ -> {});
   }
 
-  /** Replaces each share with a part of it. It is revoked if that part is empty or has no room. */
-  private static Outcome narrow(DocumentStore documents, Function<Share, Optional<Share>> part) {
+  private static List<Change> changes(List<Share> shares, Function<Share, Optional<Share>> part) {
+    return shares.stream()
+        .map(share -> new Change(share, part.apply(share)))
+        .filter(change -> !change.after.equals(Optional.of(change.before)))
+        .toList();
+  }
+
+  /** Saves changes, and passes each saved one to {@code log}. A share without room is revoked. */
+  public Outcome apply(List<Change> changes, Consumer<Change> log) {
+    return apply(links.documents(), changes, log);
+  }
+
+  private static Outcome apply(
+      DocumentStore documents, List<Change> changes, Consumer<Change> log) {
     return forEach(
-        Share.all(documents),
-        share -> {
-          String name = Share.documentName(share.id());
-          Optional<Share> kept = part.apply(share);
-          if (kept.equals(Optional.of(share)) || !documents.all().containsKey(name)) {
+        changes,
+        change -> {
+          String name = Share.documentName(change.before.id());
+          if (!documents.all().containsKey(name)) {
             return DONE;
           }
-          return kept.map(each -> await(documents.put(name, each.body())))
-              .filter(outcome -> !(outcome instanceof DocumentStore.NoRoom))
-              .orElseGet(() -> await(documents.delete(name)));
+          Optional<Outcome> saved =
+              change
+                  .after
+                  .map(each -> await(documents.put(name, each.body())))
+                  .filter(outcome -> !(outcome instanceof DocumentStore.NoRoom));
+          Outcome outcome = saved.orElseGet(() -> await(documents.delete(name)));
+          if (outcome.equals(DONE)) {
+            log.accept(saved.isPresent() ? change : new Change(change.before, Optional.empty()));
+          }
+          return outcome;
         });
   }
 
-  /** The shares that one step of a handover has moved, and the outcome of its last write. */
-  public record HandedOver(int count, boolean isDone, Outcome outcome) {}
-
-  /**
-   * Gives the selected shares of one owner to another, if they are active and stay so. They keep
-   * the previous owner's domain limit. Call this after the links have been handed over.
-   */
-  public HandedOver handOver(Owner from, Owner to, Predicate<Share> isSelected, Allowance room) {
-    var heir = new Share.Creator(to.text(), owners.name(to).orElse(""));
-    Predicate<Share> isOwned = share -> share.creator().id().equals(from.text());
-    int count = 0;
-    for (Share share : from.isNone() || to.isNone() ? List.<Share>of() : all()) {
-      Optional<Share> moved =
-          Optional.of(share)
-              .filter(isOwned.and(isSelected))
-              .flatMap(this::withinCreatorsLimit)
-              .map(each -> each.withCreator(heir))
-              .filter(each -> withinCreatorsLimit(each).filter(this::isActive).isPresent());
-      // Saving a share that has just been revoked would bring it back.
-      if (moved.isEmpty() || !withId(share.id()).equals(Optional.of(share))) {
-        continue;
-      }
-      Outcome outcome = add(moved.get(), room);
-      if (outcome instanceof DocumentStore.NoRoom) {
-        continue; // The share keeps working, and must not hold up the others.
-      }
-      if (!outcome.equals(DONE) || ++count == MAX_HANDED_OVER) {
-        return new HandedOver(count, false, outcome);
-      }
-    }
-    return new HandedOver(count, true, DONE);
-  }
-
   /** Makes the shares of a renamed tag follow it. Those that cannot be saved are revoked. */
-  public Outcome rename(TagName from, TagName to) {
+  public Outcome rename(TagName from, TagName to, Consumer<Change> log) {
     Outcome outcome = forEach(of(new Share.OfTag(from)), share -> moveTo(to, share));
     if (!outcome.equals(DONE) && !from.equals(to)) {
-      var _ = revokeAll(new Share.OfTag(from)); // The caller reports the first failure.
+      var _ = apply(withoutTag(from), log); // The caller reports the first failure.
     }
     return outcome;
   }
@@ -273,8 +268,8 @@ public record Shares(LinkService links, OwnerDirectory owners) {
   }
 
   /** Changes each share, and stops at the first failure. */
-  private static Outcome forEach(List<Share> shares, Function<Share, Outcome> change) {
-    for (Share share : shares) {
+  private static <T> Outcome forEach(List<T> shares, Function<T, Outcome> change) {
+    for (T share : shares) {
       Outcome outcome = change.apply(share);
       if (!outcome.equals(DONE)) {
         return outcome;

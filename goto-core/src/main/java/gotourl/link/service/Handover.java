@@ -14,6 +14,7 @@ import gotourl.link.LinkWithCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
+import gotourl.owner.OwnerRules;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -62,15 +63,30 @@ public final class Handover {
     this.nanos = nanos;
   }
 
+  /** Returns why the new owner cannot get links, or empty if they can. */
+  public Optional<OwnerRules.Refusal> refusal() {
+    return links.ownerRules().checkNewOwner(to);
+  }
+
+  /** Hands over one link ahead of the others. If that fails, {@link #run} tries it again. */
+  public void handOverFirst(LinkKey key) {
+    count(links.changes().handOver(key, from, to, author));
+  }
+
+  /** Returns the number of links that this step has changed so far. */
+  public long changed() {
+    return changed;
+  }
+
   /** Runs the step. Blocks until the time is up, no link is left, or the caller stops waiting. */
   public Outcome run(BooleanSupplier isWanted) {
-    var refusal = links.ownerRules().checkNewOwner(to);
+    var refusal = refusal();
     if (refusal.isPresent()) {
       return new Failed(new Edited.OwnerRefused(to, refusal.get()));
     }
     LinkFilter owned = LinkFilter.of(new LinkFilter.OwnedBy(Set.of(from)));
     LinkWalk walk = links.walk(owned).withOtherCodes().pageSize(BATCH_SIZE);
-    long begin = 0;
+    long begin = nanos.getAsLong();
     do {
       Listed listed = walk.next();
       if (listed instanceof Unlisted why) {
@@ -114,13 +130,15 @@ public final class Handover {
     List<LinkKey> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
     List<Edited> outcomes =
         BatchRunner.map(keys, key -> links.changes().handOver(key, from, to, author));
-    for (Edited outcome : outcomes) {
-      if (outcome instanceof Saved(Link link) && link.owner().equals(to)) {
-        changed++;
-        changedDomains.add(link.key().domain());
-      }
-    }
+    outcomes.forEach(this::count);
     return outcomes.stream().filter(Handover::isFailure).findFirst();
+  }
+
+  private void count(Edited outcome) {
+    if (outcome instanceof Saved(Link link) && link.owner().equals(to)) {
+      changed++;
+      changedDomains.add(link.key().domain());
+    }
   }
 
   /**

@@ -458,18 +458,37 @@ public class ApiOwnershipTest {
   }
 
   @Test
-  void aHandoverLeavesTheSharesThatItEndsOrThatItsCallerCannotManage() throws Exception {
+  void aHandoverMovesAMembersSharesUnlessItsCallerCannotManageThem() throws Exception {
     TestTeam team = new TestTeam(accounts, TestTeam.RESTRICTED);
     team.create("own", team.adaId);
     team.create("common", "group:sales");
+    Caller guest = guest(team.ada.post("shares", "{'shortCode': 'own'}"));
     team.ada.post("shares", "{'shortCode': 'own'}");
     team.ada.post("shares", "{'shortCode': 'common'}");
 
-    handOver(key("['write'], 'tags': ['own']"), team.adaId, team.bobId);
-    assertThat(shareCreators(team)).containsExactlyInAnyOrder("Ada null false", "Ada null true");
+    assertThat(handOver(key("['write'], 'tags': ['own']"), team.adaId, team.bobId).json())
+        .isEqualTo(Map.of("changed", 1L, "shares", 2L, "done", true));
+    assertThat(shareCreators(team))
+        .containsExactlyInAnyOrder("Bob null true", "Bob null true", "Ada null true");
 
     handOver(team.admin, team.adaId, team.bobId);
-    assertThat(shareCreators(team)).containsExactlyInAnyOrder("Ada null false", "Bob null true");
+    assertThat(shareCreators(team)).containsOnly("Bob null true");
+    assertThat(guest.get("shared-stats").status()).isEqualTo(200);
+
+    give(team.admin, "own", "group:other");
+    assertThat(guest.get("shared-stats").status()).isEqualTo(404);
+  }
+
+  @Test
+  void aHandoverDoesNotReviveAShareThatHasEnded() throws Exception {
+    TestTeam team = new TestTeam(accounts, TestTeam.RESTRICTED);
+    team.create("a", team.adaId);
+    team.ada.post("shares", "{'shortCode': 'a'}");
+    give(team.ada, "a", team.bobId);
+
+    handOver(team.admin, team.adaId, team.bobId);
+
+    assertThat(shareCreators(team)).containsExactly("Ada null false");
   }
 
   @Test

@@ -195,7 +195,7 @@ class GeneratedClientTest {
                 .role(NewUser.RoleEnum.MEMBER)
                 .groups(List.of("sales")));
 
-    assertThat(users.updateUser(user.getNumber(), new UserChange().name("B")).getGroups())
+    assertThat(users.updateUser(user.getNumber(), new UserChange().name("B"), null).getGroups())
         .containsExactly("sales");
   }
 
@@ -272,7 +272,7 @@ class GeneratedClientTest {
         .extracting(Tag::getName)
         .containsExactly("sale");
 
-    tags.deleteTag("sale");
+    tags.deleteTag("sale", null);
     assertThat(show("tagged").getTags()).isEmpty();
   }
 
@@ -286,7 +286,7 @@ class GeneratedClientTest {
         .extracting(Domain::getUnknownRedirect)
         .contains(TARGET + "a|b");
 
-    domains.deleteDomain("go.example");
+    domains.deleteDomain("go.example", null);
     assertFails(404, () -> domains.getDomain("go.example"));
   }
 
