@@ -239,6 +239,7 @@ browserTest(
     await row(page, 'two.example').getByText('example.com/old').waitFor();
 
     await chooseAction(page, 'two.example', 'Remove');
+    await dialogButton(page, 'Remove').click();
     await row(page, 'two.example').waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Undo' }).click();
     await row(page, 'two.example').getByText('example.com/old').waitFor();

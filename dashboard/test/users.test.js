@@ -216,7 +216,7 @@ browserTest(
     await eventuallyMatches(() => page.getByLabel('Password reset link').inputValue(), /#invitation=/);
     assert.equal((await server.call('GET', `users/${number}`)).hasPassword, false);
     await chooseAction(page, 'Linus', 'Disable');
-    await page.getByText(/personal API keys.*Settings > API keys/).waitFor();
+    await page.getByText('The user is signed out').waitFor();
     await dialogButton(page, 'Disable').click();
     await declineHandover(page);
     await row(page, 'Linus').getByText('Disabled', { exact: true }).waitFor();

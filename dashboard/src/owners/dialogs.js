@@ -5,12 +5,13 @@ import { callJson, get } from '../api/client.js';
 import { edit } from '../link-list/edit-current.js';
 import { redraw } from '../ui/redraw.js';
 import { currentUser } from '../api/session.js';
-import { Form, InvalidField } from '../settings/form.js';
+import { DRY_RUN, effectList, hasNewEffect } from '../settings/effects.js';
+import { Declined, Form, InvalidField } from '../settings/form.js';
 import { markStale } from '../api/stale.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { picker } from './picker.js';
-import { activeOwners, currentOwners, giveAwayWarning, newOwners } from './search.js';
+import { activeOwners, giveAwayWarning, newOwners, previousOwners } from './search.js';
 
 /** @typedef {import('./picker.js').Option} Option */
 
@@ -19,6 +20,8 @@ class OwnerField {
   #name;
   #label;
   #input;
+
+  onSelect = () => {};
 
   /**
    * @param {string} name the field name in the API
@@ -45,6 +48,7 @@ class OwnerField {
     const select = (/** @type {Option} */ option) => {
       this.selected = option;
       delete form.errors[name];
+      this.onSelect();
     };
     return html`<div class="field">
       <label for=${name}>${this.#label}</label>
@@ -76,10 +80,36 @@ class Handover {
   /** @type {number | null} the expected number of links, or null while no request is running */
   total = null;
 
+  /** @type {Api.Effect[]} */
+  effects = [];
+
+  /** Whether the last attempt found shares that would stop, and that the user had not seen. */
+  hasNewEffects = false;
+
+  #previews = 0;
+
+  /** Loads the effects. If several calls overlap, the most recent one is shown. @param {Option} from @param {Option} to */
+  async preview(from, to) {
+    const call = ++this.#previews;
+    const body = { from: from.value, to: to.value };
+    const { effects = [] } = await callJson('POST', 'owners/handover', { body, query: DRY_RUN });
+    if (call === this.#previews) {
+      this.effects = effects;
+      redraw();
+    }
+    return effects;
+  }
+
   /** @param {Option} from @param {Option} to */
   async run(from, to) {
     if (from.value === to.value) {
       throw new InvalidField('to', t.owners.sameOwner);
+    }
+    const seen = this.effects;
+    const stops = (await this.preview(from, to)).filter(({ type }) => type === 'share-stops');
+    this.hasNewEffects = hasNewEffect(stops, seen);
+    if (this.hasNewEffects) {
+      throw new Declined();
     }
     try {
       const { total = 0 } = await get('links', { owner: from.value, total: true, limit: 1 });
@@ -112,16 +142,22 @@ class Handover {
  * @param {string} [intro]
  */
 export async function showHandover(owner, intro = t.owners.handoverIntro) {
-  const from = new OwnerField('from', t.owners.currentOwner, currentOwners, owner);
+  const from = new OwnerField('from', t.owners.currentOwner, owner ? activeOwners : previousOwners(), owner);
   const to = new OwnerField('to', t.owners.newOwner, activeOwners);
   const handover = new Handover();
+  from.onSelect = to.onSelect = () => {
+    handover.effects = [];
+    if (from.selected && to.selected) {
+      handover.preview(from.selected, to.selected).catch(() => {}); // Submitting the form reports the error.
+    }
+  };
   let running = Promise.resolve();
   const isComplete = await Form.open({
     title: owner ? t.owners.handoverTitle(owner.name) : t.links.handOver,
     action: t.links.handOver,
     fields: (form) => html`<p>${intro}</p>
       <fieldset class="handover" ?disabled=${handover.total !== null}>${owner ? nothing : from.render(form)}${to.render(form)}</fieldset>
-      ${handover.progress()}`,
+      ${effectList(handover.effects, handover.hasNewEffects)}${handover.progress()}`,
     send: () => (running = handover.run(from.required(), to.required())).then(() => true),
   });
   const wasRunning = handover.total !== null;

@@ -6,6 +6,7 @@ import { unaccented } from '../ui/accents.js';
 import { pages } from '../link-list/pages.js';
 import { groupOf, mayChange, maySearchOwners, ownerIcon, ownerLabel } from '../api/ownership.js';
 import { currentUser, may } from '../api/session.js';
+import { recentEvents } from '../settings/creators.js';
 import { t } from '../texts.js';
 
 /**
@@ -66,6 +67,34 @@ export const activeOwners = inOrder(ownOwners, directory);
 /** The owners whose links the user can see. @type {Search} */
 export const currentOwners = (text, signal) =>
   (currentUser()?.seesOnlyOwnLinks ? ownOwners : inOrder(noOwner('none'), activeOwners, listedOwners))(text, signal);
+
+/** Returns the creators of shares, and for an administrator also the recently deleted users. */
+async function formerOwners() {
+  const [{ shares }, deletions] = await Promise.all([get('shares'), may('admin') ? recentEvents('user.deleted') : []]);
+  const deleted = deletions.map(({ target, changes }) => ({
+    owner: String(changes.find(({ field }) => field === 'id')?.from),
+    name: target?.name ?? '',
+    email: t.links.deletedUser,
+  }));
+  const creators = shares.map(({ createdBy, createdByName }) => ({
+    owner: createdBy ?? '',
+    name: createdByName ?? '',
+  }));
+  return [...deleted, ...creators].filter(({ owner }) => /^(user|group):/.test(owner)).map(optionOf);
+}
+
+/** Returns a search for the owners that a handover can start from, who include disabled and deleted users. */
+export function previousOwners() {
+  const former = formerOwners().catch(() => []);
+  /** @type {Search} */
+  const accounts = async (search, signal) =>
+    (may('admin') ? (await get('users', { search, limit: LIMIT }, signal)).users : []).map(({ id, name, email }) =>
+      optionOf({ owner: id, name, email }),
+    );
+  /** @type {Search} */
+  const others = (text, signal) => former.then((options) => among(() => options)(text, signal));
+  return inOrder(noOwner('none'), activeOwners, accounts, others, listedOwners);
+}
 
 /** A member cannot leave a link without an owner. @type {Search} */
 export const newOwners = (text, signal) =>

@@ -7,11 +7,13 @@ import { allApiKeys } from '../api/api-keys.js';
 import { confirm } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
 import { moment } from '../ui/format.js';
+import { icon } from '../ui/icons.js';
 import { initial } from '../ui/labels.js';
 import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
 import { addButton, facts, item, listCard } from './cards.js';
 import { createdApiKey } from './created-api-key.js';
+import { creatorsOf } from './creators.js';
 import { askForApiKey } from './new-api-key.js';
 import { lastUse, limitsOf, scopeBadges } from './permissions.js';
 import { showOutcome } from './outcome.js';
@@ -27,12 +29,15 @@ const REVOKED_SHOWN = 50;
 /** @type {import('../api/api-keys.js').CreatedApiKey | null} the key that was just created, with its value */
 let created = null;
 
+const creators = creatorsOf('key');
+
 const isOwn = (/** @type {ApiKey} */ { number }) => number === currentUser()?.number;
 
 async function create() {
   const key = await askForApiKey();
   if (key) {
     created = key;
+    creators.load();
     void allApiKeys.load();
     focusOn('#created-key');
   }
@@ -45,8 +50,12 @@ function forget() {
 
 async function revoke(/** @type {ApiKey} */ key) {
   const texts = t.settings.apiKeys;
-  if (await confirm(texts.revokeTitle(key.name), isOwn(key) ? texts.revokeOwnText : texts.revokeText, texts.revoke)) {
-    const request = callJson('DELETE', path('secrets/{number}', key.number));
+  const text = isOwn(key) ? texts.revokeOwnText : texts.revokeText;
+  const warning = html`<p class="notice warning">${icon('warning')}${t.effects.adminSecret}</p>`;
+  if (await confirm(texts.revokeTitle(key.name), text, texts.revoke, key.adminSecret ? warning : nothing)) {
+    const request = callJson('DELETE', path('secrets/{number}', key.number)).then(() => {
+      created = created?.number === key.number ? null : created;
+    });
     await showOutcome(request, texts.revoked(key.name), () => allApiKeys.load());
   }
 }
@@ -58,7 +67,12 @@ function row(/** @type {ApiKey} */ key) {
     title: html`<strong><bdi>${key.name}</bdi></strong>
       ${isOwn(key) ? html`<span class="badge good">${texts.own}</span>` : nothing}
       ${key.compatibilityOnly ? html`<span class="badge compatible">${texts.compatible}</span>` : nothing} ${scopeBadges(key)}`,
-    details: facts(lastUse(key), ...limitsOf(key), key.timeLimitedTokens && texts.acceptsTokens),
+    details: facts(
+      lastUse(key),
+      ...limitsOf(key),
+      key.timeLimitedTokens && texts.acceptsTokens,
+      creators.text(key.number),
+    ),
     actions: html`<button type="button" class="quiet" aria-label=${texts.revokeOne(key.name)} @click=${() => revoke(key)}>${texts.revoke}</button>`,
   });
 }
@@ -80,6 +94,7 @@ export const apiKeysPart = {
   icon: 'key',
   scope: 'admin',
   show(query) {
+    creators.load();
     if (query.has('new')) {
       change({ new: null }, { replace: true });
       void create();

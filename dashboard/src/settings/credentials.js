@@ -83,7 +83,12 @@ function cards(/** @type {Account} */ account) {
         title: texts.keys,
         action: addButton(t.settings.apiKeys.new, () => createKey(account)),
       },
-      personalKeys(account.keys, null, () => ownAccount.load()),
+      personalKeys(
+        account.keys,
+        null,
+        () => ownAccount.load(),
+        (id) => id === created?.id && forgetCreatedKey(),
+      ),
     )}`;
 }
 

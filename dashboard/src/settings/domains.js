@@ -15,6 +15,7 @@ import { addButton, facts, item, listCard, rowMenu } from './cards.js';
 import { editBrand } from './brand-form.js';
 import { addDomain, editDomain } from './domain-form.js';
 import { baseUrl, showSetup } from './domain-setup.js';
+import { confirmEffects, DRY_RUN } from './effects.js';
 import { serverInfo } from './server-info.js';
 import { refreshBrand } from './refresh-brand.js';
 import { readableUrl } from '../urls/international.js';
@@ -31,18 +32,31 @@ async function add() {
 }
 
 async function remove(/** @type {Domain} */ domain) {
+  const texts = t.settings.domains;
+  const [name, where] = [domainName(domain.name), path('domains/{name}', domain.name)];
+  const onError = (/** @type {unknown} */ error) =>
+    toastError(error instanceof Problem && error.type === 'domain-in-use' ? new Error(texts.inUse(name)) : error);
+  const effects = await confirmEffects({
+    title: t.effects.removeDomainTitle(name),
+    text: t.effects.removeDomainText,
+    action: texts.remove,
+    dryRun: () => callJson('DELETE', where, { query: DRY_RUN }),
+    hasUndo: true,
+    onError,
+  });
+  if (!effects) {
+    return;
+  }
   try {
-    await callJson('DELETE', path('domains/{name}', domain.name));
-    toast(t.settings.domains.removed(domainName(domain.name)), {
-      undo: () => callJson('POST', 'domains', { body: domain, hidesWarnings: true }),
-    });
+    await callJson('DELETE', where, { hidesWarnings: true });
+    const undo = () => callJson('POST', 'domains', { body: domain, hidesWarnings: true });
+    toast(texts.removed(name), effects.some(({ permanent }) => permanent) ? {} : { undo });
     if (selectedDomain() === domain.name) {
       selectDomain('');
     }
     focusOn('#part');
   } catch (error) {
-    const isUsed = error instanceof Problem && error.type === 'domain-in-use';
-    toastError(isUsed ? new Error(t.settings.domains.inUse(domainName(domain.name))) : error);
+    onError(error);
   }
   refreshBrand();
   await allDomains.load();

@@ -14,14 +14,19 @@ import { showOutcome } from './outcome.js';
  * @param {PersonalKey[]} keys
  * @param {number | null} owner the number of the keys' user, or null for the signed-in user
  * @param {() => Promise<void>} reload called after a key was revoked
+ * @param {(id: string) => void} [onRevoked]
  */
-export function personalKeys(keys, owner, reload) {
+export function personalKeys(keys, owner, reload, onRevoked) {
   const texts = t.settings.apiKeys;
 
   async function revoke(/** @type {PersonalKey} */ { id, name }) {
     if (await confirm(texts.revokeTitle(name), texts.revokeText, texts.revoke)) {
       const where = owner === null ? path('account/keys/{id}', id) : path('users/{number}/keys/{id}', owner, id);
-      await showOutcome(callJson('DELETE', where), texts.revoked(name), reload);
+      await showOutcome(
+        callJson('DELETE', where).then(() => onRevoked?.(id)),
+        texts.revoked(name),
+        reload,
+      );
     }
   }
 

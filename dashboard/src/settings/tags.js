@@ -2,8 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { link } from '../route.js';
-import { callJson, get, path } from '../api/client.js';
-import { confirm } from '../ui/dialogs.js';
+import { call, callJson, get, path, warningsOf } from '../api/client.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
@@ -12,6 +11,7 @@ import { Remote } from '../api/remote.js';
 import { many, t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { emptyCard, item, listCard, rowMenu } from './cards.js';
+import { confirmEffects, DRY_RUN } from './effects.js';
 import { Form, textOf } from './form.js';
 import { showOutcome } from './outcome.js';
 
@@ -35,18 +35,22 @@ const tags = new Remote(async () => {
 });
 
 const setName = (/** @type {string} */ from, /** @type {string} */ to) =>
-  callJson('PATCH', path('tags/{tag}', from), { body: { name: to } });
+  call('PATCH', path('tags/{tag}', from), { body: { name: to } });
 
 async function rename(/** @type {Tag} */ { name }) {
   const texts = t.settings.tags;
-  const renamed = await Form.open({
+  const response = await Form.open({
     title: texts.renameTitle(name),
     action: t.common.save,
     fields: (form) => form.input('name', texts.newName, { value: name, isRequired: true }),
     send: (data) => setName(name, textOf(data, 'name')),
   });
-  if (renamed) {
-    toast(texts.renamed(name, renamed.name), { undo: () => setName(renamed.name, name) });
+  if (response) {
+    /** @type {Tag} */
+    const renamed = await response.json();
+    // After a warning, renaming back would not restore the filters of the webhooks.
+    const hasUndo = warningsOf(response).length === 0;
+    toast(texts.renamed(name, renamed.name), hasUndo ? { undo: () => setName(renamed.name, name) } : {});
     await tags.load();
     focusOn('#part');
   }
@@ -54,8 +58,15 @@ async function rename(/** @type {Tag} */ { name }) {
 
 async function remove(/** @type {Tag} */ tag) {
   const texts = t.settings.tags;
-  if (await confirm(texts.deleteTitle(tag.name), texts.deleteText(many(tag.links, t.common.links)), t.common.delete)) {
-    await showOutcome(callJson('DELETE', path('tags/{tag}', tag.name)), texts.deleted(tag.name), () => tags.load());
+  const where = path('tags/{tag}', tag.name);
+  const confirmed = await confirmEffects({
+    title: texts.deleteTitle(tag.name),
+    text: texts.deleteText(many(tag.links, t.common.links)),
+    action: t.common.delete,
+    dryRun: () => callJson('DELETE', where, { query: DRY_RUN }),
+  });
+  if (confirmed) {
+    await showOutcome(callJson('DELETE', where, { hidesWarnings: true }), texts.deleted(tag.name), () => tags.load());
   }
 }
 

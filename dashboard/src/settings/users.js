@@ -16,6 +16,7 @@ import { currentUser, isSsoOnly, resume } from '../api/session.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
+import { confirmEffects, DRY_RUN } from './effects.js';
 import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
 import { passkeysOf } from './passkeys.js';
 import { personalKeys } from './personal-keys.js';
@@ -99,6 +100,13 @@ async function edit(/** @type {Account} */ user) {
   const edited = await editUser(user);
   if (edited) {
     toast(t.settings.saved(edited.name));
+    // A new email address ends the link, which may have been sent to the wrong one.
+    if (user.invitationExpiresAt && !edited.invitationExpiresAt) {
+      invited = invited?.number === user.number ? null : invited;
+      if (!edited.hasPassword && edited.signIn === 'password' && !edited.disabled) {
+        return createLink(edited);
+      }
+    }
     await (isOwn(user) ? Promise.all([resume(), reload()]) : reload());
     focusOn('#part');
   }
@@ -139,10 +147,13 @@ async function signOut(/** @type {Account} */ user) {
 
 async function disable(/** @type {Account} */ user) {
   const texts = t.settings.users;
-  if (await confirm(texts.disableTitle(user.name), warn(user, texts.disableText), texts.disable)) {
+  const body = { disabled: true };
+  const dryRun = () => callJson('PATCH', pathOf(user), { body, query: DRY_RUN });
+  const text = warn(user, texts.disableText);
+  if (await confirmEffects({ title: texts.disableTitle(user.name), text, action: texts.disable, dryRun })) {
     await changeAccess(
       user,
-      callJson('PATCH', pathOf(user), { body: { disabled: true } }).then(() => void offerHandover(user)),
+      callJson('PATCH', pathOf(user), { body }).then(() => void offerHandover(user)),
       texts.disabled(user.name),
     );
   }
@@ -151,7 +162,9 @@ async function disable(/** @type {Account} */ user) {
 async function remove(/** @type {Account} */ user) {
   const texts = t.settings.users;
   const text = user.signIn === 'password' ? texts.deleteText : `${texts.deleteText} ${texts.deleteExternalText}`;
-  if (await confirm(texts.deleteTitle(user.name), warn(user, text), t.common.delete)) {
+  const dryRun = () => callJson('DELETE', pathOf(user), { query: DRY_RUN });
+  const title = texts.deleteTitle(user.name);
+  if (await confirmEffects({ title, text: warn(user, text), action: t.common.delete, dryRun })) {
     await changeAccess(
       user,
       callJson('DELETE', pathOf(user)).then(() => void offerHandover(user)),

@@ -2,6 +2,7 @@
 
 import { audit } from './en/audit.js';
 import { editor } from './en/editor.js';
+import { effects } from './en/effects.js';
 import { fields } from './en/fields.js';
 import { home } from './en/home.js';
 import { limits } from './en/limits.js';
@@ -16,6 +17,7 @@ import { webhooks } from './en/webhooks.js';
 export const views = {
   ...audit,
   ...editor,
+  ...effects,
   ...fields,
   ...home,
   ...limits,

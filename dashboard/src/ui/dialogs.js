@@ -1,6 +1,6 @@
 // Modal dialogs. The native dialog element traps the focus and restores it afterwards.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { icon } from './icons.js';
 import { onRedraw } from './redraw.js';
 import { render } from './render.js';
@@ -94,12 +94,13 @@ export function openDialog(title, content, { isWide = false } = {}) {
  * @param {string} title such as "Permanently delete docs?"
  * @param {string} text the consequences of the action
  * @param {string} action the label of the confirm button
+ * @param {unknown} [more] follows the text
  * @returns {Promise<boolean>}
  */
-export async function confirm(title, text, action) {
+export async function confirm(title, text, action, more = nothing) {
   const choice = await openDialog(
     title,
-    (/** @type {(result: boolean | null) => void} */ close) => html`<p>${text}</p>
+    (/** @type {(result: boolean | null) => void} */ close) => html`<p>${text}</p>${more}
       <div class="actions">
         <button type="button" class="quiet" autofocus @click=${() => close(false)}>${t.common.cancel}</button>
         <button type="button" class="danger" @click=${() => close(true)}>${action}</button>

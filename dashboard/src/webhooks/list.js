@@ -8,6 +8,7 @@ import { iconTile } from '../ui/labels.js';
 import { Remote } from '../api/remote.js';
 import { go } from '../route.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from '../settings/cards.js';
+import { creatorsOf } from '../settings/creators.js';
 import { many, t } from '../texts.js';
 import { menuItems, resumeButton } from './actions.js';
 import { askForWebhook } from './form.js';
@@ -20,6 +21,8 @@ const texts = t.webhooks;
 
 /** @type {Remote<Webhook[]>} */
 const webhooks = new Remote(async () => (await get('webhooks')).webhooks);
+
+const creators = creatorsOf('webhook');
 
 /** The page of the selected webhook, or null while the list is shown. @type {WebhookPage | null} */
 let selected = null;
@@ -44,7 +47,7 @@ function row(/** @type {Webhook} */ webhook, /** @type {number} */ index) {
   return item({
     picture: iconTile('webhook'),
     title: html`<a href=${pageOf(id)}><bdi>${nameOf(webhook)}</bdi></a> ${stateBadge(webhook)}`,
-    details: html`${facts(description && originOf(webhook), events.length > 2 ? texts.eventTypes(events.length) : events.join(', '), ...filtersOf(webhook))}
+    details: html`${facts(description && originOf(webhook), events.length > 2 ? texts.eventTypes(events.length) : events.join(', '), ...filtersOf(webhook), creators.text(id))}
       ${facts(
         lastSuccessAt
           ? html`<span title=${moment(lastSuccessAt)}>${texts.delivered(relative(lastSuccessAt))}</span>`
@@ -75,6 +78,7 @@ export const webhooksPart = {
       focusOn('#part');
     }
     void (selected ?? webhooks).load();
+    creators.load();
   },
   refresh: () => void (selected ?? webhooks).load({ keepsValue: true }),
   leave() {

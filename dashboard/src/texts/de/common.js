@@ -47,6 +47,8 @@ export const common = {
       'keys-keep-tag': 'API-Schlüssel, die auf diesen Tag beschränkt sind, haben keinen Zugriff mehr auf seine Links.',
       'owner-lacks-domain':
         'Der neue Eigentümer ist auf andere Domains beschränkt und kann einige dieser Links nicht sehen.',
+      'webhooks-gain-tag':
+        'Webhooks, die auf den neuen Namen beschränkt sind, erhalten auch die Ereignisse der Links dieses Tags.',
       'webhooks-keep-tag':
         'Webhooks, die auf diesen Tag beschränkt sind, erhalten die Ereignisse seiner Links nicht mehr.',
     },

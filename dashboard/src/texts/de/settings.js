@@ -180,11 +180,10 @@ export const settings = {
       disable: 'Deaktivieren',
       disableTitle: (name) => `${name} deaktivieren?`,
       disableText:
-        'Der Benutzer wird abgemeldet. Seine persönlichen API-Schlüssel und seine Einladung werden endgültig widerrufen. Schlüssel, die er unter „Einstellungen > API-Schlüssel“ erstellt hat, bleiben gültig. Seine Links bleiben erhalten. Von ihm geteilte Statistiken bleiben öffentlich, bis Sie sie unter „Geteilte Statistiken“ widerrufen.',
+        'Der Benutzer wird abgemeldet, und seine Einladung wird endgültig widerrufen. Seine Links bleiben erhalten.',
       disabled: (name) => `${name} deaktiviert.`,
       deleteTitle: (name) => `${name} endgültig löschen?`,
-      deleteText:
-        'Der Benutzer und seine persönlichen API-Schlüssel verlieren sofort den Zugriff. Schlüssel, die er unter „Einstellungen > API-Schlüssel“ erstellt hat, bleiben gültig. Seine Links bleiben erhalten. Von ihm geteilte Statistiken bleiben öffentlich, bis Sie sie unter „Geteilte Statistiken“ widerrufen.',
+      deleteText: 'Der Benutzer verliert sofort den Zugriff. Seine Links bleiben erhalten.',
       deleted: (name) => `${name} gelöscht.`,
       deleteExternalText:
         'Beim nächsten Single Sign-on wird ein neuer Benutzer erstellt. Um die Person auszusperren, deaktivieren Sie den Benutzer.',

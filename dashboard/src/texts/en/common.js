@@ -45,6 +45,7 @@ export const common = {
       'drops-domain-redirects': 'The domain’s redirects and app link files no longer apply on its host.',
       'keys-keep-tag': 'API keys that are limited to this tag can no longer access its links.',
       'owner-lacks-domain': 'The new owner is limited to other domains, and cannot see some of these links.',
+      'webhooks-gain-tag': 'Webhooks that are limited to the new name also get the events of this tag’s links.',
       'webhooks-keep-tag': 'Webhooks that are limited to this tag no longer get the events of its links.',
     },
     notCopied: (/** @type {string} */ text) => `Could not copy to the clipboard. Copy this manually: ${text}`,

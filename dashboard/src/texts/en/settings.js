@@ -174,12 +174,10 @@ export const settings = {
       enabled: (/** @type {string} */ name) => `${name} enabled.`,
       disable: 'Disable',
       disableTitle: (/** @type {string} */ name) => `Disable ${name}?`,
-      disableText:
-        'The user is signed out, and their personal API keys and invitation are permanently revoked. Keys that they created under Settings > API keys stay valid. Their links are kept. Statistics that they have shared stay public until you revoke them under Shared statistics.',
+      disableText: 'The user is signed out, and their invitation is permanently revoked. Their links are kept.',
       disabled: (/** @type {string} */ name) => `${name} disabled.`,
       deleteTitle: (/** @type {string} */ name) => `Permanently delete ${name}?`,
-      deleteText:
-        'The user and their personal API keys lose access immediately. Keys that they created under Settings > API keys stay valid. Their links are kept. Statistics that they have shared stay public until you revoke them under Shared statistics.',
+      deleteText: 'The user loses access immediately. Their links are kept.',
       deleted: (/** @type {string} */ name) => `${name} deleted.`,
       deleteExternalText: 'Their next single sign-on creates a new user. To keep them out, disable the user instead.',
       groups: 'Groups',

@@ -50,6 +50,8 @@ export const common = {
       'keys-keep-tag': 'Las claves de API limitadas a esta etiqueta ya no pueden acceder a sus enlaces.',
       'owner-lacks-domain':
         'El nuevo propietario está limitado a otros dominios y no puede ver algunos de estos enlaces.',
+      'webhooks-gain-tag':
+        'Los webhooks limitados al nuevo nombre también reciben los eventos de los enlaces de esta etiqueta.',
       'webhooks-keep-tag': 'Los webhooks limitados a esta etiqueta ya no reciben los eventos de sus enlaces.',
     },
     notCopied: (text) => `No se ha podido copiar al portapapeles. Copia esto manualmente: ${text}`,

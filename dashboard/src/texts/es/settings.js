@@ -165,11 +165,10 @@ export const settings = {
       disable: 'Desactivar',
       disableTitle: (name) => `¿Desactivar a ${name}?`,
       disableText:
-        'Se cerrará la sesión del usuario y se revocarán definitivamente sus claves de API personales y su invitación. Las claves que haya creado en Configuración > Claves de API seguirán siendo válidas. Sus enlaces se conservan. Las estadísticas que haya compartido seguirán siendo públicas hasta que las revoques en Estadísticas compartidas.',
+        'Se cerrará la sesión del usuario y se revocará definitivamente su invitación. Sus enlaces se conservan.',
       disabled: (name) => `Se ha desactivado a ${name}.`,
       deleteTitle: (name) => `¿Eliminar definitivamente a ${name}?`,
-      deleteText:
-        'El usuario y sus claves de API personales perderán el acceso de inmediato. Las claves que haya creado en Configuración > Claves de API seguirán siendo válidas. Sus enlaces se conservan. Las estadísticas que haya compartido seguirán siendo públicas hasta que las revoques en Estadísticas compartidas.',
+      deleteText: 'El usuario perderá el acceso de inmediato. Sus enlaces se conservan.',
       deleted: (name) => `Se ha eliminado a ${name}.`,
       deleteExternalText:
         'Su próximo inicio de sesión único creará un usuario nuevo. Para impedirle el acceso, desactívalo en lugar de eliminarlo.',

@@ -49,6 +49,7 @@ export const common = {
       'keys-keep-tag': 'Les clés API limitées à ce tag n’ont plus accès à ses liens.',
       'owner-lacks-domain':
         'Le nouveau propriétaire est limité à d’autres domaines et ne peut pas voir certains de ces liens.',
+      'webhooks-gain-tag': 'Les webhooks limités au nouveau nom reçoivent aussi les événements des liens de ce tag.',
       'webhooks-keep-tag': 'Les webhooks limités à ce tag ne reçoivent plus les événements de ses liens.',
     },
     notCopied: (text) => `Impossible de copier dans le presse-papiers. Copiez ceci manuellement : ${text}`,

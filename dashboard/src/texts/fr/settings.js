@@ -166,11 +166,10 @@ export const settings = {
       disable: 'Désactiver',
       disableTitle: (name) => `Désactiver ${name} ?`,
       disableText:
-        'L’utilisateur est déconnecté, et ses clés API personnelles et son invitation sont définitivement révoquées. Les clés qu’il a créées dans Paramètres > Clés API restent valides. Ses liens sont conservés. Les statistiques qu’il a partagées restent publiques jusqu’à ce que vous les révoquiez dans Statistiques partagées.',
+        'L’utilisateur est déconnecté, et son invitation est définitivement révoquée. Ses liens sont conservés.',
       disabled: (name) => `Compte ${name} désactivé.`,
       deleteTitle: (name) => `Supprimer définitivement ${name} ?`,
-      deleteText:
-        'L’utilisateur et ses clés API personnelles perdent immédiatement l’accès. Les clés qu’il a créées dans Paramètres > Clés API restent valides. Ses liens sont conservés. Les statistiques qu’il a partagées restent publiques jusqu’à ce que vous les révoquiez dans Statistiques partagées.',
+      deleteText: 'L’utilisateur perd immédiatement l’accès. Ses liens sont conservés.',
       deleted: (name) => `Compte ${name} supprimé.`,
       deleteExternalText:
         'Sa prochaine connexion par authentification unique créera un nouvel utilisateur. Pour lui interdire l’accès, désactivez-le plutôt.',

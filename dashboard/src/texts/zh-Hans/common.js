@@ -40,6 +40,7 @@ export const common = {
       'drops-domain-redirects': '该域名的跳转设置和应用链接文件在其主机上不再生效。',
       'keys-keep-tag': '限定于此标签的 API 密钥已无法访问其链接。',
       'owner-lacks-domain': '新所有者仅限访问其他域名，因此无法查看其中部分链接。',
+      'webhooks-gain-tag': '限定于新名称的 Webhook 也会接收此标签下链接的事件。',
       'webhooks-keep-tag': '限定于此标签的 Webhook 不再接收其链接的事件。',
     },
     notCopied: (text) => `无法复制到剪贴板，请手动复制：${text}`,

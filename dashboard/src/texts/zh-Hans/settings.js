@@ -158,12 +158,10 @@ export const settings = {
       enabled: (name) => `已启用 ${name}。`,
       disable: '停用',
       disableTitle: (name) => `要停用 ${name} 吗？`,
-      disableText:
-        '该用户将退出登录，其个人 API 密钥和邀请将被永久撤销，链接仍会保留。其在“设置 > API 密钥”中创建的密钥仍然有效。其分享的统计数据会保持公开，直到您在“分享的统计数据”中撤销。',
+      disableText: '该用户将退出登录，其邀请将被永久撤销，链接仍会保留。',
       disabled: (name) => `已停用 ${name}。`,
       deleteTitle: (name) => `要永久删除 ${name} 吗？`,
-      deleteText:
-        '该用户及其个人 API 密钥将立即失去访问权限，链接仍会保留。其在“设置 > API 密钥”中创建的密钥仍然有效。其分享的统计数据会保持公开，直到您在“分享的统计数据”中撤销。',
+      deleteText: '该用户将立即失去访问权限，链接仍会保留。',
       deleted: (name) => `已删除 ${name}。`,
       deleteExternalText: '对方下次单点登录时，系统会创建新用户。要禁止其访问，请改为停用该用户。',
       groups: '群组',

@@ -2,6 +2,7 @@
 
 import { audit } from './audit.js';
 import { editor } from './editor.js';
+import { effects } from './effects.js';
 import { fields } from './fields.js';
 import { home } from './home.js';
 import { limits } from './limits.js';
@@ -16,6 +17,7 @@ import { webhooks } from './webhooks.js';
 export const views = {
   ...audit,
   ...editor,
+  ...effects,
   ...fields,
   ...home,
   ...limits,
