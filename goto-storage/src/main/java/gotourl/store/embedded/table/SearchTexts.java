@@ -34,7 +34,7 @@ public final class SearchTexts {
   private final TextBlock updated = new TextBlock();
 
   /** Without a file, each search builds the blocks again. */
-  private volatile @Nullable TextFile file;
+  private volatile @Nullable SearchTextFile file;
 
   /** The link number at which {@link #warmUp} continues. */
   private long warmEnd;
@@ -46,7 +46,7 @@ public final class SearchTexts {
 
   /** Keeps the blocks in this directory. Call it before the journal changes. */
   public synchronized void open(Path directory, Journal journal) {
-    file = new TextFile(directory.resolve(FILE), stamp(journal));
+    file = new SearchTextFile(directory.resolve(FILE), stamp(journal));
   }
 
   /** Saves the blocks for the next start. Call it after the journal has been closed. */
@@ -58,7 +58,7 @@ public final class SearchTexts {
 
   /** Deletes the file, and keeps no more blocks. */
   public synchronized void discard() {
-    ifOpen(TextFile::delete);
+    ifOpen(SearchTextFile::delete);
     file = null;
   }
 
@@ -73,7 +73,7 @@ public final class SearchTexts {
 
   /** Returns the size on disk. */
   public long bytes() {
-    TextFile cache = file;
+    SearchTextFile cache = file;
     return cache == null ? 0 : cache.bytes();
   }
 
@@ -82,7 +82,7 @@ public final class SearchTexts {
    * the thread that runs searches may call this.
    */
   synchronized TextBlock read(long first, NumberedLinks links) {
-    TextFile cache = file;
+    SearchTextFile cache = file;
     Version now = revisions.version(first, numbers.end());
     Version before = cache == null ? null : cache.read(first, stored);
     BitSet rows = revisions.outdatedRows(first, before, now);
@@ -110,7 +110,7 @@ public final class SearchTexts {
   }
 
   private synchronized boolean tryBuild(long first, NumberedLinks links, TextBlock block) {
-    TextFile cache = file;
+    SearchTextFile cache = file;
     if (cache == null || !cache.wants(first)) {
       return false;
     }
@@ -132,10 +132,10 @@ public final class SearchTexts {
 
   /** Frees the disk space if it is mostly unused, or needed. */
   public synchronized void shrink() {
-    ifOpen(TextFile::shrink);
+    ifOpen(SearchTextFile::shrink);
   }
 
-  private void ifOpen(Consumer<TextFile> action) {
+  private void ifOpen(Consumer<SearchTextFile> action) {
     Optional.ofNullable(file).ifPresent(action);
   }
 }

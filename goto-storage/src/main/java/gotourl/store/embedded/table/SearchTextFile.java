@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Only a stopped server's file has the slots. So a start after a crash finds none, and deletes
  * the file with whatever outdated text it has.
  */
-final class TextFile {
-  private static final Logger LOG = System.getLogger(TextFile.class.getName());
+final class SearchTextFile {
+  private static final Logger LOG = System.getLogger(SearchTextFile.class.getName());
 
   /** The free space below which the file is deleted, because the journal may need it. */
   private static final long MIN_FREE_BYTES = 128 << 20;
@@ -57,7 +57,7 @@ final class TextFile {
   private boolean hasFailed;
 
   /** Opens the file if it was closed with the same stamp, and otherwise deletes it. */
-  TextFile(Path path, long stamp) {
+  SearchTextFile(Path path, long stamp) {
     this.path = path;
     try {
       if (Files.exists(path) && !tryLoad(stamp)) {
