@@ -17,10 +17,9 @@ import java.util.Optional;
  * A word or phrase of a {@link TextFilter}. A link matches in any of these cases:
  *
  * <ul>
- *   <li>One of its {@linkplain SearchText#of texts} contains the term, either as it is or
- *       serialized as a URL (with {@code %20} for a space, {@code xn--} for an international host,
- *       and no default port).
- *   <li>One of its tags contains the term.
+ *   <li>One of its {@linkplain SearchText#of texts} or tags contains the term.
+ *   <li>Its target or template contains the term decoded, or serialized as a URL (with {@code %20}
+ *       for a space, {@code xn--} for an international host, and no default port).
  *   <li>The term is its short URL, or its code with surrounding slashes or a preview {@code +}.
  * </ul>
  */
@@ -33,7 +32,7 @@ public final class SearchTerm {
   private final String text;
   private final String unaccented;
   private final List<String> urlForms;
-  private final List<String> forms;
+  private final List<String> otherForms;
   private final List<ExactCode> exactCodes;
   private final Optional<LinkKey> shortUrl;
 
@@ -41,14 +40,14 @@ public final class SearchTerm {
       String given,
       String text,
       List<String> urlForms,
-      List<String> forms,
+      List<String> otherForms,
       List<ExactCode> exactCodes,
       Optional<LinkKey> shortUrl) {
     this.given = given;
     this.text = text;
     this.unaccented = unaccented(text);
     this.urlForms = urlForms;
-    this.forms = forms;
+    this.otherForms = otherForms;
     this.exactCodes = exactCodes;
     this.shortUrl = shortUrl;
   }
@@ -97,17 +96,16 @@ public final class SearchTerm {
       urlForms.add(asciiLower(template.text()));
     }
     boolean hasScheme = url.filter(each -> each.matches("https?://.*")).isPresent();
-    List<String> forms = new ArrayList<>(urlForms);
-    forms.addFirst(unaccented(text));
+    List<String> otherForms = new ArrayList<>(urlForms);
     if (alwaysDecodes || (!hasScheme && text.codePoints().anyMatch(ReadableUrl::isEncoded))) {
-      forms.add(unaccented(ReadableUrl.decode(text)));
+      otherForms.add(unaccented(ReadableUrl.decode(text)));
     }
     SearchTerm term =
         new SearchTerm(
             given,
             TextNormalizer.searchable(text),
             List.copyOf(urlForms),
-            forms.stream().filter(form -> !form.isEmpty()).distinct().toList(),
+            otherForms.stream().filter(form -> !form.isEmpty() && !form.contains(unaccented(text))).distinct().toList(),
             List.of(),
             Optional.empty());
     String code = term.code();
@@ -144,7 +142,7 @@ public final class SearchTerm {
         all.add(other);
       }
     }
-    return new SearchTerm(given, text, urlForms, forms, List.copyOf(all), url);
+    return new SearchTerm(given, text, urlForms, otherForms, List.copyOf(all), url);
   }
 
   private static String withoutSelectors(String text) {
@@ -187,9 +185,14 @@ public final class SearchTerm {
     return text;
   }
 
-  /** Returns the spellings of the term, any of which matches if a folded text contains it. */
-  public List<String> forms() {
-    return forms;
+  /** Returns the term as it is looked for in folded texts. */
+  public String unaccented() {
+    return unaccented;
+  }
+
+  /** Returns the other spellings of the term, which match only in a target or template. */
+  public List<String> otherForms() {
+    return otherForms;
   }
 
   /**
@@ -212,7 +215,8 @@ public final class SearchTerm {
 
   /** Returns whether a link matches, given its {@linkplain SearchText#of texts}. */
   boolean isMetBy(Link link, List<String> texts) {
-    return texts.stream().anyMatch(folded -> forms.stream().anyMatch(folded::contains))
+    return texts.stream().anyMatch(folded -> folded.contains(unaccented))
+        || (!otherForms.isEmpty() && SearchText.urlsOf(link).stream().anyMatch(url -> otherForms.stream().anyMatch(url::contains)))
         || isCodeOf(link.key())
         || link.metadata().tags().names().stream().anyMatch(this::isIn);
   }
@@ -245,7 +249,7 @@ public final class SearchTerm {
   public boolean equals(Object other) {
     return other instanceof SearchTerm term
         && term.text.equals(text)
-        && term.forms.equals(forms)
+        && term.otherForms.equals(otherForms)
         && term.exactCodes.equals(exactCodes);
   }
 

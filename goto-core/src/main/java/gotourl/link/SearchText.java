@@ -23,6 +23,13 @@ public final class SearchText {
     texts.add(fold(link.metadata().title()));
     texts.add(fold(link.metadata().note()));
     texts.add(fold(link.metadata().externalId()));
+    texts.addAll(urlsOf(link));
+    return texts;
+  }
+
+  /** Returns the folded target and template, both as they are and decoded. */
+  static List<String> urlsOf(Link link) {
+    List<String> texts = new ArrayList<>();
     addUrl(link.target(), texts);
     link.settings().template().ifPresent(template -> addUrl(template.text(), texts));
     return texts;

@@ -287,4 +287,12 @@ class TextFilterTest {
   private static Link link(String code, LinkContent content) {
     return new Link(0, 1, key(code), content, Instant.EPOCH, Instant.EPOCH);
   }
+
+  @Test
+  void theFormThatAWordHasAsAHostNameMatchesOnlyInUrls() {
+    LinkContent titled = LinkContent.to("https://example.org/").withMetadata(new LinkMetadata("qqtm", ""));
+
+    assertThat(filter("qq\u2122").isMetBy(link("x", titled))).isFalse();
+    assertThat(filter("qq\u2122").isMetBy(link("x", LinkContent.to("https://qqtm.example/")))).isTrue();
+  }
 }

@@ -138,7 +138,7 @@ public final class ClickApi {
       route("GET", "/clicks", "listClicks", "List or download individual clicks")
           .describe(
               "JSON pages are sorted newest first. If the Accept header requests a file "
-                  + "format, the response has all matching clicks, grouped by link. CSV ends with "
+                  + "format, the response has all matching clicks. CSV is sorted by time, in parts of about a million rows, and ends with "
                   + "localTime, the time in \"zone\", and with source and channelGroup. A cluster "
                   + "reads up to 1,000 links, and needs clicks/job for more.")
           .needs(READ)

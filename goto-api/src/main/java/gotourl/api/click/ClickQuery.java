@@ -223,7 +223,8 @@ final class ClickQuery {
         by.contains(TagClicks.API_NAME),
         by.contains(ExpiredVisits.API_NAME),
         value(ClickParameter.TOP, DEFAULT_TOP, ClickParameter.TOP::integer),
-        value(ClickParameter.COMPARE, false, ClickQuery::flag));
+        // Nothing precedes all time, so every row would be new.
+value(ClickParameter.COMPARE, false, ClickQuery::flag) && !"all".equals(texts.get(ClickParameter.PERIOD)));
   }
 
   /** Returns the options of a query that is limited to whole days and to these dimensions. */

@@ -65,8 +65,9 @@ final class TextConditions {
 
   private BlockCondition of(SearchTerm term) {
     BlockCondition any = BlockCondition.hasTags(source.tags().numbers(term::isIn), 1);
-    for (String form : term.forms()) {
-      any = any.or(contains(TextSearch.of(form)));
+    any = any.or(contains(TextSearch.of(term.unaccented())));
+    for (String form : term.otherForms()) {
+      any = any.or(contains(TextSearch.of(form)).and(BlockCondition.unknown()));
     }
     for (String code : term.codes()) {
       any =
