@@ -115,6 +115,20 @@ function ranking(context, dimension, title) {
       @click=${() => showRanking(context, details.at(-1) ?? dimension, title)}>${t.common.showAll}</button>`;
 }
 
+/**
+ * Gives the last place of a full card to the largest row that fell to zero, if it had more clicks than the row there.
+ *
+ * @param {import('./rows.js').Row[]} rows
+ * @param {number} places
+ */
+function withLargestDrop(rows, places) {
+  const at = rows.findIndex((each) => each.clicks === 0 && !!each.change);
+  const [drop, last] = [rows[at], rows[places - 1]];
+  return at >= places && drop?.change && last && drop.change.previous > last.clicks
+    ? rows.toSpliced(at, 1).toSpliced(places - 1, 0, drop)
+    : rows;
+}
+
 /** @param {Context} context @param {Dimension} dimension */
 function list(context, dimension) {
   const { statistics } = context;
@@ -122,7 +136,8 @@ function list(context, dimension) {
   if (!breakdown) {
     return loading();
   }
-  const rows = inSteadyOrder(context, dimension, '.breakdowns', rankedRows(context, dimension));
+  const ranked = withLargestDrop(rankedRows(context, dimension), cardRows(dimension));
+  const rows = inSteadyOrder(context, dimension, '.breakdowns', ranked);
   const shown = rows.slice(0, printedRows(dimension));
   const most = Math.max(1, ...rows.map(({ isRemainder, clicks }) => (isRemainder ? 0 : clicks)));
   const layout = { most, hasChanges: rows.some((each) => each.change) };

@@ -49,6 +49,15 @@ final class UserDirectory implements OwnerDirectory {
     return store.table().withId(user).map(found -> found.profile().domains()).orElse(Set.of());
   }
 
+  @Override
+  public boolean changesOthersLinks(Owner user) {
+    return store
+        .table()
+        .withId(user)
+        .filter(found -> found.profile().role().compareTo(Role.EDITOR) >= 0)
+        .isPresent();
+  }
+
   /** Returns whether a user with this limit can work in one of the directory's domains. */
   private boolean includes(Set<String> limit) {
     return domains.isEmpty() || limit.isEmpty() || !Collections.disjoint(domains, limit);

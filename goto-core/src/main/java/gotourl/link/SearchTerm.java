@@ -105,7 +105,10 @@ public final class SearchTerm {
             given,
             TextNormalizer.searchable(text),
             List.copyOf(urlForms),
-            otherForms.stream().filter(form -> !form.isEmpty() && !form.contains(unaccented(text))).distinct().toList(),
+            otherForms.stream()
+                .filter(form -> !form.isEmpty() && !form.contains(unaccented(text)))
+                .distinct()
+                .toList(),
             List.of(),
             Optional.empty());
     String code = term.code();
@@ -216,7 +219,9 @@ public final class SearchTerm {
   /** Returns whether a link matches, given its {@linkplain SearchText#of texts}. */
   boolean isMetBy(Link link, List<String> texts) {
     return texts.stream().anyMatch(folded -> folded.contains(unaccented))
-        || (!otherForms.isEmpty() && SearchText.urlsOf(link).stream().anyMatch(url -> otherForms.stream().anyMatch(url::contains)))
+        || (!otherForms.isEmpty()
+            && SearchText.urlsOf(link).stream()
+                .anyMatch(url -> otherForms.stream().anyMatch(url::contains)))
         || isCodeOf(link.key())
         || link.metadata().tags().names().stream().anyMatch(this::isIn);
   }

@@ -44,4 +44,7 @@ public interface OwnerDirectory {
 
   /** Returns the domains that a user is limited to, or an empty set if there is no such limit. */
   Set<String> domainsOf(Owner user);
+
+  /** Returns whether this is an editor or an admin. */
+  boolean changesOthersLinks(Owner user);
 }

@@ -140,7 +140,7 @@ public record References(
   public void addLeftBehind(Effects effects, User user) {
     Set<Share> ended = effects.shares();
     shares.createdBy(user.id()).stream()
-        .filter(share -> !ended.contains(share)) // An inactive share can work again.
+        .filter(share -> !ended.contains(share) && shares.worksWithin(share, Set.of()))
         .forEach(share -> add(effects, Kind.SHARE_STAYS_PUBLIC, share));
     List<AuditParty> newerKeys =
         keys.list().stream()

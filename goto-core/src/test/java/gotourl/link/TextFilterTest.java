@@ -290,9 +290,11 @@ class TextFilterTest {
 
   @Test
   void theFormThatAWordHasAsAHostNameMatchesOnlyInUrls() {
-    LinkContent titled = LinkContent.to("https://example.org/").withMetadata(new LinkMetadata("qqtm", ""));
+    LinkContent titled =
+        LinkContent.to("https://example.org/").withMetadata(new LinkMetadata("qqtm", ""));
 
     assertThat(filter("qq\u2122").isMetBy(link("x", titled))).isFalse();
-    assertThat(filter("qq\u2122").isMetBy(link("x", LinkContent.to("https://qqtm.example/")))).isTrue();
+    assertThat(filter("qq\u2122").isMetBy(link("x", LinkContent.to("https://qqtm.example/"))))
+        .isTrue();
   }
 }

@@ -224,7 +224,8 @@ final class ClickQuery {
         by.contains(ExpiredVisits.API_NAME),
         value(ClickParameter.TOP, DEFAULT_TOP, ClickParameter.TOP::integer),
         // Nothing precedes all time, so every row would be new.
-value(ClickParameter.COMPARE, false, ClickQuery::flag) && !"all".equals(texts.get(ClickParameter.PERIOD)));
+        value(ClickParameter.COMPARE, false, ClickQuery::flag)
+            && !"all".equals(texts.get(ClickParameter.PERIOD)));
   }
 
   /** Returns the options of a query that is limited to whole days and to these dimensions. */

@@ -18,6 +18,8 @@ record Trend(Totals current, Totals previous) {
   /** Above this many clicks, a trend uses the precomputed quarter hours instead of a slow scan. */
   private static final long MAX_SCANNED_CLICKS = 1_000_000;
 
+  private static final long HOUR = Duration.ofHours(1).toSeconds();
+
   static final Statistics NONE = new Statistics(0, 0, 0, 0, 0, false, List.of(), Map.of(), false);
 
   /** The totals of a time range. */
@@ -42,8 +44,11 @@ record Trend(Totals current, Totals previous) {
       Instant now,
       boolean isShared,
       RangeCounts counts) {
+    if (isShared && now.isBefore(time.until().toInstant())) {
+      return Optional.of(byTheHour(time, now, counts));
+    }
     List<Timespan> cuts =
-        ends(clicks, filter, time, now, isShared)
+        ends(clicks, filter, time, now)
             .limit(clicks.hasGroups() ? 1 : 2) // In a cluster, another cut would take another scan.
             .map(end -> earlier(time, end))
             .toList();
@@ -60,8 +65,28 @@ record Trend(Totals current, Totals previous) {
     Timespan cut = previousClicks > MAX_SCANNED_CLICKS ? cuts.getLast() : cuts.getFirst();
     return Optional.of(
         new Trend(
-            new Totals(time.first(time.elapsedAt(endOfMinute(now))), counts.of(time)),
+            elapsed(time, now, counts),
             new Totals(cut, previousClicks == 0 ? NONE : counts.of(cut))));
+  }
+
+  /**
+   * Ends the preceding range at the nearest hour. It is empty if that hour has over a quarter of
+   * its clicks, because the trend would then depend on their minutes.
+   */
+  private static Trend byTheHour(Timespan time, Instant now, RangeCounts counts) {
+    Instant hour = now.truncatedTo(ChronoUnit.HOURS);
+    Timespan shorter = earlier(time, hour);
+    Timespan longer = earlier(time, hour.plusSeconds(HOUR));
+    counts.load(Stream.of(time, time.previous(), shorter, longer));
+    Timespan cut =
+        4 * counts.of(shorter).clicks() < 3 * counts.of(longer).clicks()
+            ? time.previous().first(Duration.ZERO)
+            : earlier(time, nearest(now, HOUR));
+    return new Trend(elapsed(time, now, counts), new Totals(cut, counts.of(cut)));
+  }
+
+  private static Totals elapsed(Timespan time, Instant now, RangeCounts counts) {
+    return new Totals(time.first(time.elapsedAt(endOfMinute(now))), counts.of(time));
   }
 
   /** Returns the part of the preceding range that is as long as this one is until {@code end}. */
@@ -78,12 +103,12 @@ record Trend(Totals current, Totals previous) {
    * Coarser counts end at the nearest hour or quarter hour.
    */
   private static Stream<Instant> ends(
-      ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
+      ClickStore clicks, ClickFilter filter, Timespan time, Instant now) {
     if (!now.isBefore(time.until().toInstant())) {
       return Stream.empty();
     }
-    if (isShared || clicks.isAggregate(filter.links())) {
-      return Stream.of(nearest(now, Duration.ofHours(1).toSeconds()));
+    if (clicks.isAggregate(filter.links())) {
+      return Stream.of(nearest(now, HOUR));
     }
     Instant quarter = nearest(now, Click.QUARTER_HOUR);
     return clicks.areDetailsExpired(earlier(time, now).until().toInstant())

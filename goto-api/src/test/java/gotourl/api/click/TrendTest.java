@@ -132,4 +132,11 @@ class TrendTest {
     assertThat(trend.current().statistics().clicks()).isEqualTo(30 * 96 + 38);
     assertThat(trend.previous().statistics().clicks()).isEqualTo(28 * 96);
   }
+
+  @Test
+  void aShareHasNoTrendThatDependsOnTheMinutesOfPastClicks() throws Exception {
+    Instant now = Instant.parse("2026-06-10T01:56:00Z");
+    Trend trend = trend("2026-06-10", "2026-06-10", "UTC", now, true).orElseThrow();
+    assertThat(trend.previous().time().isEmpty()).isTrue();
+  }
 }

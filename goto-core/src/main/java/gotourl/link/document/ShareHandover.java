@@ -9,12 +9,13 @@ import gotourl.owner.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The plan for the shares in a handover. An owner's shares go to the new owner if they are active
- * and stay so. They keep the previous owner's domain limit.
+ * The plan for the shares in a handover. An owner's shares go to the new owner if they have not
+ * ended, and the new owner can manage them. They keep the previous owner's domain limit.
  *
  * <p>A member's share can be {@linkplain Share.OfLink#owner tied to its link's owner}. Shares
  * therefore move before the links. Afterwards, such a share would look like one that had ended
@@ -42,6 +43,7 @@ public final class ShareHandover {
       Shares shares, Owner from, Owner to, Predicate<Share> manages, Predicate<Link> canAccess) {
     this.shares = shares;
     var heir = new Share.Creator(to.text(), shares.owners().name(to).orElse(""));
+    boolean isEditor = shares.owners().changesOthersLinks(to);
     for (Share share : from.isNone() ? List.<Share>of() : shares.all()) {
       Optional<LinkKey> tied =
           share.subject() instanceof Share.OfLink shared && shared.owner().equals(from)
@@ -50,20 +52,35 @@ public final class ShareHandover {
       if (tied.isEmpty() && !share.isCreatedBy(from)) {
         continue;
       }
-      Optional<Share> active = shares.withinCreatorsLimit(share).filter(shares::isActive);
+      Optional<Share> active =
+          shares.withinCreatorsLimit(share).filter(each -> shares.worksWithin(each, Set.of()));
       // The share of another member of a group ends, because that member loses the link.
       boolean follows =
-          (share.isCreatedBy(from) || share.isCreatedBy(to)) && !to.isNone() && manages.test(share);
+          (share.isCreatedBy(from) || share.isCreatedBy(to))
+              && !to.isNone()
+              && manages.test(share)
+              && (isEditor || !to.isUser() || isOfLinkOf(share, from, to));
       Optional<Share> moved =
           active
               .filter(each -> follows && shares.worksWithin(each, shares.owners().domainsOf(to)))
-              .map(each -> (tied.isPresent() ? tie(each, to) : each).withCreator(heir));
+              .map(each ->
+                  (tied.isPresent() ? tie(each, isEditor ? Owner.NONE : to) : each)
+                      .withCreator(heir));
       if (moved.isPresent()) {
         moves.add(new Move(share, moved.get(), tied));
       } else if (tied.isPresent() && active.isPresent()) {
         stopped.add(share);
       }
     }
+  }
+
+  private boolean isOfLinkOf(Share share, Owner one, Owner other) {
+    return share.subject() instanceof Share.OfLink shared
+        && shares
+            .link(shared)
+            .map(Link::owner)
+            .filter(owner -> owner.equals(one) || owner.equals(other))
+            .isPresent();
   }
 
   private static Share tie(Share share, Owner owner) {

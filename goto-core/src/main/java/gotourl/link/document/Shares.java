@@ -82,10 +82,14 @@ public record Shares(LinkService links, OwnerDirectory owners) {
 
   /** Returns whether a share that is {@link #withinCreatorsLimit} currently shows statistics. */
   public boolean isActive(Share share) {
+    return isActive(share, this::isShown);
+  }
+
+  private boolean isActive(Share share, Predicate<Link> isShown) {
     return switch (share.subject()) {
       case Share.OfLink shared ->
           link(shared)
-              .filter(this::isShown)
+              .filter(isShown)
               .flatMap(link -> links.domains().current().of(link.key().domain()))
               .filter(domain -> share.includesDomain(domain.name()))
               .isPresent();
@@ -94,9 +98,12 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     };
   }
 
-  /** Returns whether a share would show statistics if its creator had this domain limit. */
+  /**
+   * Returns whether a share would show statistics if its creator had this domain limit. A link that
+   * is private or in the trash counts, because its share works again when that ends.
+   */
   public boolean worksWithin(Share share, Set<String> limit) {
-    return share.within(limit).filter(this::isActive).isPresent();
+    return share.within(limit).filter(each -> isActive(each, _ -> true)).isPresent();
   }
 
   private static boolean hasOwner(Share.OfLink shared, Link link) {

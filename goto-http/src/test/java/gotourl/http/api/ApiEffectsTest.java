@@ -238,4 +238,63 @@ public class ApiEffectsTest {
         .containsEntry("active", !type.equals("share-stops"));
     assertThat(effects(admin.post("owners/handover" + DRY, body))).isEmpty();
   }
+
+  private List<String> shareColumn(String name) throws IOException {
+    return TestTeam.column(admin.get("shares"), "shares", name);
+  }
+
+  private static Reply handOver(Caller caller, String from, String to) throws IOException {
+    return caller.post("owners/handover", "{'from': '%s', 'to': '%s'}".formatted(from, to));
+  }
+
+  @Test
+  void aShareThatIsPausedDuringAHandoverWorksAgainAfterward() throws Exception {
+    TestTeam team = new TestTeam(accounts, RESTRICTED);
+    team.create("a", ADA);
+    team.ada.post("shares", "{'shortCode': 'a'}");
+    admin.patch("links/a", "{'private': true}");
+
+    handOver(admin, ADA, TestTeam.BOB);
+    admin.patch("links/a", "{'private': false}");
+
+    assertThat(shareColumn("active")).containsExactly("true");
+  }
+
+  @Test
+  void aShareThatAnEditorInheritsNoLongerDependsOnTheLinksOwner() throws Exception {
+    TestTeam team = new TestTeam(accounts, RESTRICTED);
+    accounts.join("eve@example.org", "editor");
+    team.create("a", ADA);
+    team.ada.post("shares", "{'shortCode': 'a'}");
+
+    handOver(admin, ADA, "eve@example.org");
+    admin.patch("links/a", "{'owner': 'group:sales'}");
+
+    assertThat(shareColumn("active")).containsExactly("true");
+  }
+
+  @Test
+  void aMemberInheritsOnlyTheSharesThatTheyCanRevoke() throws Exception {
+    TestTeam team = new TestTeam(accounts, RESTRICTED);
+    Caller eve = accounts.join("eve@example.org", "editor");
+    team.create("own", "eve@example.org");
+    team.create("other", TestTeam.BOB);
+    for (String subject :
+        List.of("'shortCode': 'own'", "'shortCode': 'other'", "'utmCampaign': 'a'")) {
+      eve.post("shares", "{" + subject + "}");
+    }
+
+    assertThat(handOver(admin, "eve@example.org", ADA).field("shares")).isEqualTo(1L);
+    assertThat(team.ada.get("shares").list("shares")).hasSize(1);
+  }
+
+  @Test
+  void aShareThatHasEndedIsNotListedAsStayingPublic() throws Exception {
+    TestTeam team = new TestTeam(accounts, RESTRICTED);
+    team.create("a", ADA);
+    team.ada.post("shares", "{'shortCode': 'a'}");
+    admin.patch("links/a", "{'owner': 'bob@example.org'}");
+
+    assertThat(effects(admin.patch(team.ada.user() + DRY, DISABLE))).isEmpty();
+  }
 }

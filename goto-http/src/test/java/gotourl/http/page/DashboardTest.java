@@ -46,7 +46,9 @@ class DashboardTest {
         .anyMatch(file -> file.endsWith("/main.js"))
         .allMatch(file -> file.startsWith("/"));
     for (String file : files) {
-      assertThat(server.get(file).status()).as(file).isEqualTo(200);
+      assertThat(server.get(file).status())
+          .as(file)
+          .isEqualTo(file.endsWith("/session") ? 401 : 200);
     }
   }
 
