@@ -6,6 +6,7 @@ import { browserTests, eventually, eventuallyMatches } from './support/browser.j
 import { downloadRanking } from './support/statistics.js';
 
 const WEEK = '/-/#/statistics?from=2025-03-31&to=2025-04-06';
+const FULL = [...'abcdefgh'].map((letter) => `full-${letter}`);
 const AUTUMN = 'from=2025-10-06&to=2025-10-12';
 
 const clicks = (/** @type {string} */ shortCode, /** @type {string} */ day, /** @type {number} */ count) =>
@@ -16,12 +17,15 @@ const browserTest = browserTests({
     await server.add(
       { longUrl: 'https://example.org/?utm_content=top', shortCode: 'größe', title: 'Banner' },
       { longUrl: 'https://example.org/?utm_content=side', shortCode: 'down', title: 'Banner' },
+      ...FULL.map((shortCode) => ({ longUrl: 'https://example.org/', shortCode })),
       { longUrl: 'https://example.org/', shortCode: 'fresh' },
       { longUrl: 'https://example.org/', shortCode: 'ended', tags: ['autumn'] },
       { longUrl: 'https://example.org/', shortCode: 'small', tags: ['autumn'] },
       { longUrl: 'https://example.org/', shortCode: 'large', tags: ['autumn'] },
     );
     await server.import('clicks', [
+      ...clicks('ended', '06-03', 5),
+      ...FULL.flatMap((code) => clicks(code, '06-10', 2)),
       ...clicks('größe', '03-26', 2),
       ...clicks('größe', '04-02', 5),
       ...clicks('down', '03-26', 4),
@@ -225,3 +229,10 @@ browserTest(
   },
   { viewport: { width: 375, height: 667 } },
 );
+
+browserTest('a full card has room for the largest row that fell to zero', async ({ page }) => {
+  await page.goto('/-/#/statistics?from=2025-06-09&to=2025-06-15');
+  const row = page.getByRole('region', { name: 'Top links' }).getByRole('listitem').filter({ hasText: '-100%' });
+  await row.waitFor();
+  assert.match(await row.innerText(), /ended/);
+});

@@ -62,7 +62,7 @@ public final class QrOption {
               "track",
               SWITCH,
               "If true, adds ?qr=1 to the short URL, so that statistics count scans separately. The marker"
-                  + " is not forwarded to the target.")
+                  + " is not forwarded to the destination.")
           .withFlag("track", "add ?qr=1 to the URL, so that scans are counted separately");
 
   /** Only for an archive, because the path of a single image has its format. */

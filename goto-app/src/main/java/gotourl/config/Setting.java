@@ -320,7 +320,7 @@ public enum Setting {
           + "such as 10.1.0.0/16. Can be repeated. By default only public addresses are allowed",
       SERVE),
   FETCH_TITLES("", "on", "with -outbound, fetch page titles and site icons", SERVE),
-  CHECK_LINKS("", "on", "with -outbound, check targets and mark broken links", SERVE),
+  CHECK_LINKS("", "on", "with -outbound, check destinations and mark broken links", SERVE),
   CHECK_EXEMPT(
       "FILE",
       "",
@@ -335,13 +335,13 @@ public enum Setting {
   BLOCKLIST(
       "FILE",
       "",
-      "file of blocked target hosts, one per line or in the format of a hosts file. Subdomains are "
+      "file of blocked destination hosts, one per line or in the format of a hosts file. Subdomains are "
           + "blocked too, and # starts a comment. Reloaded within a second of a change, and on SIGHUP",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
   ALLOWLIST(
       "FILE",
       "",
-      "file of the only target hosts that are allowed, in the form of -blocklist. "
+      "file of the only destination hosts that are allowed, in the form of -blocklist. "
           + "Existing links to other hosts stop redirecting",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
   ABUSE_CONTACT(
@@ -444,7 +444,7 @@ public enum Setting {
           + "start only",
       SERVE),
   REUSE_INDEX(
-      "index links by target, so that POST links?reuse=true can return an existing link. "
+      "index links by destination, so that POST links?reuse=true can return an existing link. "
           + "Uses 12 bytes per link. A cluster always has this index",
       SERVE),
   LOOPS(

@@ -281,7 +281,7 @@ final class SettingParsers {
       case UrlPolicy.Accepted(String target) ->
           Optional.of(template == null ? target : template.text());
       case UrlPolicy.Refused(String reason, _) ->
-          throw new InvalidSettingException("is not allowed as a target. " + reason);
+          throw new InvalidSettingException("is not allowed as a destination. " + reason);
     };
   }
 

@@ -126,7 +126,7 @@ public final class AdminApiKey {
           .log(
               Level.WARNING,
               Setting.ADMIN_SECRET.environmentName()
-                  + " contains a revoked secret and grants no access; generate a new one "
+                  + " contains a revoked API key and grants no access; generate a new one "
                   + "with \"goto secrets new\", set it and restart the server");
     } else {
       replace(secret, secrets);

@@ -102,7 +102,7 @@ class CommandsWithRunningServerTest {
     assertThat(exported.code()).isZero();
     assertThat(Files.readString(Path.of(file)).split("\"type\":\"link\"", -1)).hasSize(2_002);
     assertThat(server.runBeside(NOTHING, "import", file).line())
-        .isEqualTo(file + ": 0 links added, 2001 already there, 0 refused" + done);
+        .isEqualTo(file + ": 0 links added, 2001 already there, 0 rejected" + done);
     assertThat(server.runBeside(NOTHING, "purge", "docs").line()).isEqualTo("purged docs" + done);
     assertThat(server.runBeside(NOTHING, "purge", "docs").code()).isEqualTo(ExitCode.FAILED);
     assertThat(server.runBeside(NOTHING, "secrets", "reset").err())
@@ -171,7 +171,7 @@ class CommandsWithRunningServerTest {
     try (CliTestServer server = new CliTestServer(dir)) {
       server.run("add", "https://example.org/live", "-code=live");
       assertThat(server.run("import", row.toString(), "-file", copy).out())
-          .containsExactly(row + ": 1 links added, 0 already there, 0 refused (in " + copy + ")");
+          .containsExactly(row + ": 1 links added, 0 already there, 0 rejected (in " + copy + ")");
       assertThat(server.run("get", "new").code())
           .as("not in the server")
           .isEqualTo(ExitCode.FAILED);

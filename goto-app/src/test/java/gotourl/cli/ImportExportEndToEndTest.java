@@ -67,7 +67,7 @@ class ImportExportEndToEndTest {
       String url = "http://" + server.address();
       Output imported = run(secret, "import", source.toString(), "-server", url);
       assertThat(end(imported, 1))
-          .isEqualTo(source + ": 20000 links added, 0 already there, 1 refused (at " + url + ")");
+          .isEqualTo(source + ": 20000 links added, 0 already there, 1 rejected (at " + url + ")");
       assertThat(imported.err()).anyMatch(line -> line.startsWith("line 20001: code \"add\""));
       assertThat(end(run(secret, "jobs", "-server", url), 0))
           .startsWith("1  import the upload, done, started ");
@@ -80,7 +80,7 @@ class ImportExportEndToEndTest {
     assertThat(end(run(Map.of(), "import", path("x"), "-file", path("second")), 0))
         .isEqualTo(
             path("x")
-                + ": 20000 links added, 0 already there, 0 refused (in "
+                + ": 20000 links added, 0 already there, 0 rejected (in "
                 + path("second")
                 + ")");
     end(run(Map.of(), "export", path("y"), "-sensitive", "-file", path("second")), 0);
@@ -107,7 +107,7 @@ class ImportExportEndToEndTest {
       }
     }
     String last = end(run(Map.of(), "import", source.toString(), "-file", path("torn")), 1);
-    assertThat(last).contains(" already there, 1 refused");
+    assertThat(last).contains(" already there, 1 rejected");
     end(run(Map.of(), "export", path("torn.ndjson"), "-file", path("torn")), 0);
     // The import that was killed and repeated must export exactly the same file as the one that ran
     // without interruption. Link numbers and timestamps cannot differ, because both are determined

@@ -83,7 +83,10 @@ class ImportExportTest {
     assertThat(run("import", rows().toString(), "-file", data("d"))).isEqualTo(ExitCode.FAILED);
     assertThat(said())
         .containsExactly(
-            rows() + ": 1 links added, 0 already there, 1 taken, 1 refused (in " + data("d") + ")");
+            rows()
+                + ": 1 links added, 0 already there, 1 taken, 1 rejected (in "
+                + data("d")
+                + ")");
     assertThat(complained())
         .hasSize(2)
         .anyMatch(line -> line.startsWith("line 2: code \"add\": "))
@@ -111,7 +114,7 @@ class ImportExportTest {
         .containsExactly(
             "line 1: new: code \"a\" redirects to \"http://a/\"",
             rows()
-                + ": 1 links added, 0 already there, 1 taken, 1 refused;"
+                + ": 1 links added, 0 already there, 1 taken, 1 rejected;"
                 + " nothing was changed (in "
                 + data("d")
                 + ")");
@@ -220,7 +223,7 @@ class ImportExportTest {
     in = new ByteArrayInputStream(export);
     assertThat(run("import", "-", "-file", data("e"))).isEqualTo(ExitCode.DONE);
     assertThat(said())
-        .containsExactly("-: 1 links added, 0 already there, 0 refused (in " + data("e") + ")");
+        .containsExactly("-: 1 links added, 0 already there, 0 rejected (in " + data("e") + ")");
     assertThat(run("export", "-", "-sensitive", "-file", data("e"))).isEqualTo(ExitCode.DONE);
     assertThat(out.toByteArray()).isEqualTo(export);
   }

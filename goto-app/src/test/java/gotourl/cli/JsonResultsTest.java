@@ -67,10 +67,10 @@ class JsonResultsTest {
       String at = " (at " + server.url() + ")";
       String[] words = {"import", rows, "-server", server.url()};
       assertThat(server.run(words).out())
-          .containsExactly(rows + ": 2 links added, 0 already there, 1 refused" + at);
+          .containsExactly(rows + ": 2 links added, 0 already there, 1 rejected" + at);
       assertThat(server.run("import", rows, "-dry-run", "-server", server.url()).out())
           .containsExactly(
-              rows + ": 0 links added, 2 already there, 1 refused; nothing was changed" + at);
+              rows + ": 0 links added, 2 already there, 1 rejected; nothing was changed" + at);
     }
     try (CliTestServer server = new CliTestServer(Files.createDirectory(dir.resolve("other")))) {
       assertThat(server.run("import", rows, "-json", "-server", server.url()).out())

@@ -62,7 +62,7 @@ class MigrationRehearsalTest {
     change("secret", "password", "true");
     locations.put("fixed", SITE + "really");
 
-    assertThat(fromKutt("import").out().getLast()).contains("5 links added", "1 refused");
+    assertThat(fromKutt("import").out().getLast()).contains("5 links added", "1 rejected");
     assertThat(server.run("jobs", "1", "-undo").code()).isZero();
     assertThat(findings(compare())).hasSize(6).allMatch(each -> each.startsWith("missingHere"));
     assertThat(fromKutt("import", "-json").out().getLast()).contains("\"new\":5", "\"refused\":1");

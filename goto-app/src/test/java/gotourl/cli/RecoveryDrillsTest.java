@@ -50,7 +50,7 @@ class RecoveryDrillsTest {
       mkdir -m 700 /var/lib/goto-copies
       echo "GOTO_HTTP=127.0.0.1:$2" >/etc/goto/environment
 
-      is() { # CODE TARGET DIR: checks the target of a link in DIR
+      is() { # CODE TARGET DIR: checks the destination of a link in DIR
         [ "$(goto get "$1" -file "$3")" = "$2" ] || { echo "$1 does not lead to $2"; exit 1; }
       }
 

@@ -95,7 +95,7 @@ record LinkChecks(Server server, Model model) {
       for (Url other : link.otherCodes.keySet()) {
         Json row = Objects.requireNonNull(rows.get(other.shortUrl()));
         expect("movedTo of " + other, row.text("movedTo"), reference(other, link.url));
-        expect("the target of " + other, row.text("longUrl"), link.content().target());
+        expect("the destination of " + other, row.text("longUrl"), link.content().target());
       }
     }
   }

@@ -226,7 +226,7 @@ class AdminApiKeyTest {
         .hasSize(2)
         .last()
         .asString()
-        .startsWith("GOTO_ADMIN_SECRET contains a revoked secret")
+        .startsWith("GOTO_ADMIN_SECRET contains a revoked API key")
         .contains("goto secrets new")
         .doesNotContain("goto_");
     start(Map.of("GOTO_ADMIN_SECRET", NEXT.reveal()));

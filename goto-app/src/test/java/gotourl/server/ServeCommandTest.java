@@ -253,7 +253,7 @@ class ServeCommandTest {
     try (GotoProcess program = GotoProcess.start(dir, "import", "links.json", list, "hosts")) {
       assertThat(program.exitCode()).isOne();
       assertThat(program.out().all())
-          .containsExactly("links.json: 0 links added, 0 already there, 1 refused (in goto-data)");
+          .containsExactly("links.json: 0 links added, 0 already there, 1 rejected (in goto-data)");
     }
   }
 
@@ -402,7 +402,7 @@ class ServeCommandTest {
         importing(JSON + "{\"Key\":\"bad\",\"URL\":\"javascript:alert(1)\"}\n")) {
       assertThat(program.exitCode()).isOne();
       assertThat(program.out().all())
-          .containsExactly("links.json: 1 links added, 0 already there, 1 refused (in goto-data)");
+          .containsExactly("links.json: 1 links added, 0 already there, 1 rejected (in goto-data)");
       assertThat(program.err().all()).anyMatch(line -> line.contains("bad"));
     }
   }

@@ -15,7 +15,7 @@ public final class FakeStatistics extends FakeApi {
       "{\"type\":\"urn:goto:problem:not-found\",\"title\":\"Not found\",\"status\":404,\"detail\":\"%s\"}";
 
   /** The server's message for a resource that does not exist, or that the API key may not see. */
-  public static final String NOTHING_HERE = "There is nothing here, or nothing for this secret.";
+  public static final String NOTHING_HERE = "There is nothing here, or nothing for this API key.";
 
   private final Map<String, String> answers;
 

@@ -58,6 +58,17 @@ final class UserDirectory implements OwnerDirectory {
         .isPresent();
   }
 
+  @Override
+  public Set<Owner> withGroups(Owner user) {
+    Set<Owner> owners = new HashSet<>(Set.of(user));
+    store
+        .table()
+        .withId(user)
+        .ifPresent(
+            found -> found.profile().groups().forEach(group -> owners.add(Owner.ofGroup(group))));
+    return owners;
+  }
+
   /** Returns whether a user with this limit can work in one of the directory's domains. */
   private boolean includes(Set<String> limit) {
     return domains.isEmpty() || limit.isEmpty() || !Collections.disjoint(domains, limit);

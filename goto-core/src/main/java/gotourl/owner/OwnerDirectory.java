@@ -47,4 +47,7 @@ public interface OwnerDirectory {
 
   /** Returns whether this is an editor or an admin. */
   boolean changesOthersLinks(Owner user);
+
+  /** Returns a user and their groups, whose links they can change as a member. */
+  Set<Owner> withGroups(Owner user);
 }

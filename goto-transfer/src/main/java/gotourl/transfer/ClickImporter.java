@@ -322,7 +322,7 @@ final class ClickImporter implements ChangeListener, Closeable {
     }
     return QuotedText.code(name.code())
         + (link == ClickRecord.TAKEN
-            ? " has a different target on this server"
+            ? " has a different destination on this server"
             : " does not exist on this server")
         + left;
   }

@@ -246,7 +246,7 @@ final class CodeImport implements AutoCloseable {
           hasLink ? Outcome.TAKEN : Outcome.REFUSED,
           hasLink
               ? "it is in use, or the existing link " + named + " does not have this code"
-              : "its link " + named + " is missing or was refused");
+              : "its link " + named + " is missing or was rejected");
     } else {
       Optional<Link> link = find(to).map(CodeHolder::link);
       if (hasEarlierRow(key)
@@ -363,7 +363,7 @@ final class CodeImport implements AutoCloseable {
         } else {
           release(row.key());
           String named = QuotedText.of(link.code());
-          reject(row, Outcome.REFUSED, "its link " + named + " is missing or was refused");
+          reject(row, Outcome.REFUSED, "its link " + named + " is missing or was rejected");
         }
       }
     }

@@ -371,7 +371,7 @@ final class ConflictResolver implements AutoCloseable {
         : new Done(
             Outcome.TAKEN,
             QuotedText.code(link.key().code())
-                + " appears earlier in the source with a different target",
+                + " appears earlier in the source with a different destination",
             Code.DUPLICATE_CODE.of());
   }
 

@@ -74,7 +74,7 @@ final class FirstRows implements AutoCloseable {
         QuotedText.code(row.code())
             + " appears earlier in the source ("
             + first
-            + ") with a different target; change the code in one of the two rows",
+            + ") with a different destination; change the code in one of the two rows",
         Code.DUPLICATE_CODE.of(first.toString()));
   }
 

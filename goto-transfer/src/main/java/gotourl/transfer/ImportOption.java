@@ -98,13 +98,13 @@ public final class ImportOption {
               TEXT,
               "Maps fields to the columns of a table, by name or number. Example: "
                   + "code=Alias,url=Target. Each ignore=NAME names a column that is not read. "
-                  + "With prefer=NAME, that column replaces each target to which it adds parameters. "
+                  + "With prefer=NAME, that column replaces each destination to which it adds parameters. "
                   + "An entry such as 3=title corrects one column, and leaves the others as detected. "
-                  + "A column that is mapped to utmSource, utmMedium, utmCampaign, utmTerm, utmContent or utmId sets that parameter in the target. "
-                  + "An unmapped column with such a name fills that parameter if the target lacks it, unless a UTM cell of the row contradicts the target.")
+                  + "A column that is mapped to utmSource, utmMedium, utmCampaign, utmTerm, utmContent or utmId sets that parameter in the destination. "
+                  + "An unmapped column with such a name fills that parameter if the destination lacks it, unless a UTM cell of the row contradicts the destination.")
           .withFlag(
               "columns LIST",
-              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, utmSource=NAME sets the target's utm_source from one, and prefer=NAME uses one that adds parameters to the target");
+              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, utmSource=NAME sets the destination's utm_source from one, and prefer=NAME uses one that adds parameters to the destination");
 
   public static final OptionSpec DATES =
       OptionSpec.of(
@@ -149,10 +149,10 @@ public final class ImportOption {
       OptionSpec.of(
               "site",
               TEXT,
-              "The URL of the website that relative targets such as /new-page belong to.")
+              "The URL of the website that relative destinations such as /new-page belong to.")
           .withFlag(
               "site URL",
-              "website that relative targets such as /new-page belong to, such as https://example.com");
+              "website that relative destinations such as /new-page belong to, such as https://example.com");
 
   public static final OptionSpec EXPIRY =
       OptionSpec.of(
@@ -168,11 +168,11 @@ public final class ImportOption {
       OptionSpec.of(
               "missingCodes",
               new Text("reject", List.of("reject", "generate")),
-              "How to handle the rows of a table whose short code is empty. A generated code is derived from the target, so importing the row again creates no second link.")
+              "How to handle the rows of a table whose short code is empty. A generated code is derived from the destination, so importing the row again creates no second link.")
           .withFlag(
               "missing-codes WHAT",
               "what to do with the rows of a table whose short code is empty: reject them "
-                  + "(default), or generate a code from the target");
+                  + "(default), or generate a code from the destination");
 
   public static final OptionSpec SAMPLES =
       OptionSpec.of(

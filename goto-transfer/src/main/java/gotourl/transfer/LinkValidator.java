@@ -307,7 +307,8 @@ final class LinkValidator {
   private static void refusePartial(SourceLink link) throws InvalidRowException {
     if (link.code().isEmpty()) {
       throw link.target().isEmpty()
-          ? new InvalidRowException("the code and the target are missing", Code.MISSING_CODE.of())
+          ? new InvalidRowException(
+              "the code and the destination are missing", Code.MISSING_CODE.of())
           : new InvalidRowException(
               "the code is missing for "
                   + QuotedText.of(link.target())
@@ -315,7 +316,7 @@ final class LinkValidator {
               Code.MISSING_CODE.of(link.target()));
     }
     if (link.target().isEmpty()) {
-      throw refused(link, "the target is missing", Code.MISSING_URL.of());
+      throw refused(link, "the destination is missing", Code.MISSING_URL.of());
     }
     if (TargetSite.isRelative(link.target())) {
       InvalidRowException relative = Refusals.relativeTarget(link.target());

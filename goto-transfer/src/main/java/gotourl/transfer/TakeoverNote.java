@@ -22,7 +22,7 @@ record TakeoverNote(String message, Diagnostic diagnostic) {
   private static TakeoverNote of(Takeover takeover, Code code, String hidden) {
     String host = takeover.domain().name();
     return new TakeoverNote(
-        "%s on %s hides %s, which has a different target"
+        "%s on %s hides %s, which has a different destination"
             .formatted(QuotedText.code(takeover.code()), host, hidden),
         code.of(takeover.code(), host));
   }

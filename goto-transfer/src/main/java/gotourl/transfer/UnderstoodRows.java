@@ -72,7 +72,7 @@ final class UnderstoodRows implements Source {
         }
       }
       case Row.Read(RowPosition place, SourceLink link) when link.isPartial() -> {
-        note(row, "the code or the target is missing", Code.UNKNOWN_COLUMNS);
+        note(row, "the code or the destination is missing", Code.UNKNOWN_COLUMNS);
         if ((isFormatNamed || WITH_FIELDS.contains(format))
             && !(link.code() + link.target()).isEmpty()) {
           valid = place;

@@ -458,7 +458,8 @@ class ClickFilesTest {
             row -> assertThat(row).contains("line 6: ", "\"two words\""),
             row ->
                 assertThat(row).contains("line 7: \"4294967296\" must be between 0 and 4294967295"),
-            row -> assertThat(row).isEqualTo("line 8: \"nowhere\" is not a valid orphan type"),
+            row ->
+                assertThat(row).isEqualTo("line 8: \"nowhere\" is not a kind of unmatched visit"),
             row -> assertThat(row).startsWith("line 9: the click time "),
             row ->
                 assertThat(row).startsWith("line 10: 2 cells in this row, but the header has 14"));

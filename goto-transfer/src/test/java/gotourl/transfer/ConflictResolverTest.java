@@ -52,7 +52,7 @@ class ConflictResolverTest {
       """;
 
   private static final String DUPLICATE =
-      "TAKEN line 4: code \"new\" appears earlier in the source (line 1) with a different target;"
+      "TAKEN line 4: code \"new\" appears earlier in the source (line 1) with a different destination;"
           + " change the code in one of the two rows";
 
   private final MemoryStore store = store();

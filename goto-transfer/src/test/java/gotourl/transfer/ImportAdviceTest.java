@@ -237,7 +237,8 @@ class ImportAdviceTest {
             "");
 
     assertThat(first.output)
-        .anyMatch(line -> line.contains("for the 1 link to whose target it only adds parameters"));
+        .anyMatch(
+            line -> line.contains("for the 1 link to whose destination it only adds parameters"));
     assertThat(first.follow("columns").redirects())
         .containsExactly("a http://t/?ref=1", "b http://u/", "c http://w/");
     assertThat(new Run(first.file, Map.of("columns", first.offer("columns"))).offers("columns"))

@@ -65,7 +65,7 @@ class ImportReportTest {
     assertThat(report.redirectSummary())
         .isEqualTo(
             "links that will not redirect: 5 (2 disabled, 1 expired, 1 not yet valid, 1 used up);"
-                + " links that redirect differently than before: 3; further rows that are refused,"
+                + " links that redirect differently than before: 3; further rows that are rejected,"
                 + " taken or renamed: 1");
   }
 

@@ -154,7 +154,7 @@ class LinkCodesImportTest {
 
     Report report = load(REPLACE, row("lunch", "http://localhost:3000/menu"));
 
-    assertThat(counts(report)).isEqualTo("1 refused");
+    assertThat(counts(report)).isEqualTo("1 rejected");
   }
 
   @Test
@@ -174,13 +174,13 @@ class LinkCodesImportTest {
     String numbered = LUNCH.replace("}", ",'number':5}");
 
     for (String file : List.of(refused + LUNCH, LUNCH + refused, numbered + refused)) {
-      assertThat(counts(load(mode, file))).isEqualTo("2 refused");
+      assertThat(counts(load(mode, file))).isEqualTo("2 rejected");
       assertThat(store.size()).isZero();
     }
 
     load(KEEP, MENU);
     rename("menu", key("lunch"));
-    assertThat(counts(load(mode, LUNCH + refused))).isEqualTo("2 refused");
+    assertThat(counts(load(mode, LUNCH + refused))).isEqualTo("2 rejected");
     assertThat(link("menu").key()).isEqualTo(key("lunch"));
   }
 
@@ -470,7 +470,7 @@ class LinkCodesImportTest {
   }
 
   private static String counts(Report report) {
-    return "%d new, %d same, %d replaced, %d renamed, %d taken, %d refused"
+    return "%d new, %d same, %d replaced, %d renamed, %d taken, %d rejected"
         .formatted(
             report.added(),
             report.same(),

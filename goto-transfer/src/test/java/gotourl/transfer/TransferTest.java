@@ -132,10 +132,10 @@ class TransferTest {
 
     assertThat(refusals)
         .containsExactly(
-            "byte 68: code \"k1\": the target is missing",
+            "byte 68: code \"k1\": the destination is missing",
             "byte 76: the code is missing for \"https://example.com/2\"; add one, or for a table"
                 + " pass -missing-codes generate",
-            "byte 103: the code and the target are missing");
+            "byte 103: the code and the destination are missing");
   }
 
   @Test
@@ -357,7 +357,7 @@ class TransferTest {
     assertThat(stopped)
         .hasMessage(
             "the import stopped at byte 37: the server cannot write to its disk;"
-                + " so far 0 links added, 0 already there, 0 refused;"
+                + " so far 0 links added, 0 already there, 0 rejected;"
                 + " it is safe to run the import again");
     assertThat(pauses).hasSize(SaveRetry.MAX_TRIES - 1).allMatch(Duration.ofSeconds(1)::equals);
 

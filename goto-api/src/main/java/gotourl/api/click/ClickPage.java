@@ -65,7 +65,7 @@ final class ClickPage {
           .field("region", KNOWN, Click::region)
           .field("city", KNOWN, Click::city)
           .field("path", KNOWN, Click::path)
-          .doc("The requested path, for an orphan visit of the kind `unknown`.")
+          .doc("The requested path, for an unmatched visit of the kind `unknown`.")
           .field("source", KNOWN, click -> Dimension.SOURCE.of(click))
           .doc(
               "Where the click came from, such as Facebook. CSV is the only file format that has it.")

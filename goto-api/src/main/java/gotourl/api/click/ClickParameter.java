@@ -32,7 +32,7 @@ enum ClickParameter implements RequestField {
   TAG("tag", "Selects the clicks on links that currently have this tag.", JsonType.TEXT),
   ORPHANS(
       "orphans",
-      "If true, selects orphan visits, which matched no active link, instead of clicks. They"
+      "If true, selects unmatched visits, which reached no active link, instead of clicks. They"
           + " have no tags, so a key that is limited to tags sees none. Their breakdown by link has"
           + " the values base, unknown and inactive.",
       JsonType.FLAG.withDefault(false)),
@@ -58,7 +58,7 @@ enum ClickParameter implements RequestField {
       "by",
       "Adds a breakdown by each of these comma-separated properties: "
           + String.join(", ", TagClicks.BREAKDOWNS)
-          + ". expiredLink needs orphans=true, and lists the links that redirected visits to their expiredUrl.",
+          + ". expiredLink needs orphans=true, and lists the inactive links that were visited.",
       JsonType.TEXT),
   TOP(
       "top",
@@ -92,7 +92,7 @@ enum ClickParameter implements RequestField {
       JsonType.FLAG),
   REGION(Dimension.REGION, "Filters by one exact region name, in any country."),
   CITY(Dimension.CITY, "Filters by one exact city name, in any region and country."),
-  PATH(Dimension.PATH, "Filters orphan visits by one unknown path, without the leading slash."),
+  PATH(Dimension.PATH, "Filters unmatched visits by one unknown path, without the leading slash."),
   LIMIT(
       "limit",
       "The maximum number of clicks per page.",

@@ -55,14 +55,14 @@ final class FilterValues {
           require(
               values,
               "0|[1-9][0-9]{0,4}",
-              "must be 0 for the link's own target, or the number of a rule");
+              "must be 0 for the link's own destination, or the number of a rule");
       case RULE ->
           require(
               values,
               "(" + Click.OWN_TARGET + "|[0-9a-f]{8})?",
               "must be \""
                   + Click.OWN_TARGET
-                  + "\" for the link's own target, or the ID of a rule");
+                  + "\" for the link's own destination, or the ID of a rule");
       case CHANNEL -> requireChannels(values, CHANNELS);
       case CHANNEL_GROUP -> requireChannels(values, ChannelGroup.ALL);
       case QR -> require(values, "true|false", "must be true or false");

@@ -101,7 +101,7 @@ final class CreationQuery {
           throw new ApiException(
               Problem.later(
                   Problem.BUSY,
-                  "The server is still building its index of targets. Try again in a few "
+                  "The server is still building its index of destinations. Try again in a few "
                       + "seconds.",
                   LOADING_SECONDS));
       case READY -> {}

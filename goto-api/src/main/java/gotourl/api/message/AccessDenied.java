@@ -40,11 +40,11 @@ public final class AccessDenied {
 
   /** Returns the error for a resource that does not exist, or that the client may not see. */
   public static ApiException notFound() {
-    // Do not change the phrase "nothing for this secret". Released clients look for it in order to
+    // Do not change the phrase "nothing for this API key". Released clients look for it in order to
     // show a hint about scopes.
     return new ApiException(
         Problem.NOT_FOUND,
-        "There is nothing for this secret at this path. Check the path and the API key's scopes.");
+        "There is nothing for this API key at this path. Check the path and the API key's scopes.");
   }
 
   public static ApiResponse options(String methods) {

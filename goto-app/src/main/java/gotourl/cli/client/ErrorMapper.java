@@ -161,7 +161,7 @@ public final class ErrorMapper {
   /** Returns whether the server has hidden a path from a key that lacks the scope to use it. */
   private static boolean isHidden(Map<String, @Nullable Object> problem) {
     return NOT_FOUND.equals(problem.get("type"))
-        && message(problem).contains("nothing for this secret");
+        && message(problem).contains("nothing for this API key");
   }
 
   /** Returns what a hidden path requires, because the server gives no reason for hiding it. */

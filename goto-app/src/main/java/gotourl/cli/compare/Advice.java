@@ -168,7 +168,8 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
       return finding(
           MISSING_HERE,
           here.text("state").equals("active")
-              ? "The server's URL policy blocks the target of %s.".formatted(here.text("shortUrl"))
+              ? "The server's URL policy blocks the destination of %s."
+                  .formatted(here.text("shortUrl"))
               : "%s is %s in Goto. If it should redirect, use goto edit or goto restore."
                   .formatted(
                       here.text("shortUrl"), here.text("state").replace("binned", "in the trash")));
@@ -206,14 +207,15 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
     if (!probe.isActive() && !isKnownTarget) {
       return finding(
           OTHER_TARGET,
-          "The link is inactive in the source, but the old service redirects. Check which target %s should have."
+          "The link is inactive in the source, but the old service redirects. Check which destination %s should have."
               .formatted(name));
     }
     Result result = old().redirectsTo(here.reply().location()) ? OTHER_STATUS : OTHER_TARGET;
     if (result == OTHER_TARGET && !JsonTree.objects(here.link().get("rules")).isEmpty()) {
       return finding(
           isKnownTarget ? UNKNOWN : result,
-          "The target of %s depends on the visitor. Check its redirect rules.".formatted(name));
+          "The destination of %s depends on the visitor. Check its redirect rules."
+              .formatted(name));
     }
     if (fields().isShared()) {
       return finding(
@@ -224,7 +226,7 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
     if (!here.isExact()) {
       return withCreation(
           result,
-          "Goto answers with the link %s. Edit its target, status or path forwarding, or give this URL its own link."
+          "Goto answers with the link %s. Edit its destination, status or path forwarding, or give this URL its own link."
               .formatted(name));
     }
     return checked(
@@ -232,7 +234,7 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
         result == OTHER_STATUS
             ? "Set the link's -redirect-status to %d, or the server's -redirect for all links."
                 .formatted(old().status())
-            : "Change the target with goto edit %s -url URL.".formatted(name),
+            : "Change the destination with goto edit %s -url URL.".formatted(name),
         isLinkStatus() ? here.replacement(old(), fields().expiryChange()) : "",
         result == OTHER_STATUS ? List.of() : List.of(old().location()));
   }
@@ -276,7 +278,7 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
     Optional<String> refusal =
         fix.isEmpty() || targets.isEmpty() ? Optional.empty() : Simulation.refusal(api, targets);
     return refusal.isPresent()
-        ? finding(result, "Goto does not accept the old service's target. " + refusal.get())
+        ? finding(result, "Goto does not accept the old service's destination. " + refusal.get())
         : finding(result, remedy, fix);
   }
 

@@ -82,7 +82,7 @@ public final class CompareCommand implements Command {
         "compare [FILE]",
         Setting.Use.CLIENT,
         "Checks that Goto redirects like the service that it replaces.",
-        "Requests each short URL from the old service, and compares the status and target with"
+        "Requests each short URL from the old service, and compares the status and destination with"
             + " what Goto would answer on that host. FILE is anything that \"goto import\" reads."
             + " Imported links that FILE lacks are compared too."
             + " Without FILE, Goto's own links are compared on the host in -old.",

@@ -261,7 +261,7 @@ public final class Comparison {
       return Finding.of(
           UNKNOWN,
           url,
-          "The old service changes the target between requests, as in an A/B test. Check the link's redirect rules.");
+          "The old service changes the destination between requests, as in an A/B test. Check the link's redirect rules.");
     }
     // Imports drop a trailing slash, which the old service may require.
     Optional<RequestUrl> slashed =

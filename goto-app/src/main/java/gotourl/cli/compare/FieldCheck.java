@@ -163,7 +163,7 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
         : Optional.of(
             finding(
                 OTHER_TARGET,
-                "The target is %s in the source, but %s in Goto. Change it with goto edit %s -url URL."
+                "The destination is %s in the source, but %s in Goto. Change it with goto edit %s -url URL."
                     .formatted(
                         QuotedText.of(target),
                         QuotedText.of(here.text("longUrl")),

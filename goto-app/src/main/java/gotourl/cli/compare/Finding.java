@@ -25,7 +25,7 @@ public record Finding(
   public enum Result {
     SAME("same", "same"),
     OTHER_STATUS("otherStatus", "another status"),
-    OTHER_TARGET("otherTarget", "another target"),
+    OTHER_TARGET("otherTarget", "another destination"),
     MISSING_HERE("missingHere", "missing here"),
     MISSING_THERE("missingThere", "missing there"),
     UNKNOWN("unknown", "could not tell"),

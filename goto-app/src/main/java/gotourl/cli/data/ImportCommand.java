@@ -60,7 +60,7 @@ public final class ImportCommand implements Command {
             + "for standard input. The format and gzip compression are detected automatically. "
             + "FILE can also be the URL of a running Shlink or Kutt server. In that case, name "
             + "the product with -from and set GOTO_IMPORT_KEY_FILE or GOTO_IMPORT_KEY.",
-        "By default an existing short code keeps its target, so importing the same file "
+        "By default an existing short code keeps its destination, so importing the same file "
             + "twice changes nothing.",
         "The destination is the server (-server), or else the data directory (-file, "
             + "via its server if one is running). A server requires an API key with the "

@@ -54,7 +54,7 @@ public final class PurgeCommand implements Command {
         "purge LINK",
         Setting.Use.PURGE,
         "Erases a link with all its versions and clicks.",
-        "The command returns when no file contains the link's short code, targets or "
+        "The command returns when no file contains the link's short code, destinations or "
             + "clicks. If it is interrupted, the server finishes the purge at its next start. "
             + "If a server is running on the data directory, it deletes the link immediately "
             + "and erases its data within minutes.",

@@ -59,7 +59,7 @@ public final class VerifyCommand implements Command {
         "Prints one line per finding, followed by the totals. The check is read-only and "
             + "safe to use while a server is running.",
         "DIR replaces -file. It may be a replica, such as s3://bucket/prefix, which is downloaded into the temporary directory. The command then also lists the replica's earlier states.",
-        "-against DIR also lists the links that have a different target in that backup or"
+        "-against DIR also lists the links that have a different destination in that backup or"
             + " exist only there.",
         "-repair DIR writes a clean copy of all readable data to DIR, which must be new "
             + "or empty, and lists what was lost. The damaged directory is not changed. Stop "
@@ -279,7 +279,7 @@ public final class VerifyCommand implements Command {
                       : ", " + Plural.of(found.unreadable(), "link") + " cannot be read"),
               compared == null
                   ? ""
-                  : "; compared with %s: %s lost, %d with a different target"
+                  : "; compared with %s: %s lost, %d with a different destination"
                       .formatted(copy, Plural.of(compared.lost(), "link"), compared.differing()),
               results.links(found.links()),
               Plural.of(found.frames(), "frame"),

@@ -32,7 +32,7 @@ public final class GetCommand extends RemoteCommand {
         "Prints a link without following it.",
         LinkResolver.HELP,
         "With an API key (GOTO_SECRET_FILE or GOTO_SECRET), all fields are printed. "
-            + "Otherwise only the target is printed.",
+            + "Otherwise only the destination is printed.",
         EXIT_CODES);
   }
 

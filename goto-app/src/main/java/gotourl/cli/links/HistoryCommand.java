@@ -94,7 +94,7 @@ public final class HistoryCommand extends RemoteCommand {
         .formatted(
             JsonTree.text(version, "version"),
             JsonTree.text(version, "changedAt"),
-            author.isEmpty() ? "without a secret" : kind + " " + author);
+            author.isEmpty() ? "without an API key" : kind + " " + author);
   }
 
   /**

@@ -223,7 +223,7 @@ public final class ListCommand extends RemoteCommand {
             .map(link -> JsonTree.display(link.get("shortCode")))
             .toList();
     if (!codes.isEmpty()) {
-      results.note("the server blocks a target of these links: " + String.join(", ", codes));
+      results.note("the server blocks a destination of these links: " + String.join(", ", codes));
     }
   }
 

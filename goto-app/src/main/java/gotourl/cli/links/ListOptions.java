@@ -51,7 +51,7 @@ final class ListOptions {
               + "expired, used-up, moved or trash");
 
   private static final CommandOption BROKEN =
-      CommandOption.flag("broken", "only links whose target has failed several checks");
+      CommandOption.flag("broken", "only links whose destination has failed several checks");
 
   private static final CommandOption ARCHIVED =
       CommandOption.flag("archived", "only archived links; add \"off\" for all other links");
@@ -85,7 +85,7 @@ final class ListOptions {
         new CommandOption(
             "search",
             "TEXT",
-            "only links whose short code, target, title, note, external ID or tags contain all of these words"),
+            "only links whose short code, destination, title, note, external ID or tags contain all of these words"),
         new CommandOption(
             "external-id-prefix",
             "ID",
@@ -96,7 +96,7 @@ final class ListOptions {
         new CommandOption(
             "target-host",
             "HOST",
-            "only links with a target, rule, template or expired URL on this host or its subdomains. A URL stands for its host"),
+            "only links with a destination, rule, template or expired URL on this host or its subdomains. A URL stands for its host"),
         new CommandOption("tag", "TAG", "only links with this tag. Can be repeated"),
         new CommandOption(
             "tags-mode", "MODE", "whether links must have any (default) or all of the given tags"),

@@ -38,7 +38,7 @@ public final class ReplaceCommand extends RemoteCommand {
   public CommandInfo info() {
     return clientInfo(
         "replace MODE OLD NEW",
-        "Finds and replaces a host, URL prefix or text in targets.",
+        "Finds and replaces a host, URL prefix or text in destinations.",
         "MODE is host, prefix or text. Rules and templates are changed too. Without a filter, "
             + "all links that you may edit are searched, except those in the trash.",
         "A link whose new URL is not allowed is skipped and listed on standard error, and the command exits with 1. "

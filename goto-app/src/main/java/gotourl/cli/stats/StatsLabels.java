@@ -130,7 +130,7 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
           text.isEmpty() ? "(none or unknown)" : text;
       case COUNTRY -> named(text, Locale.of("", text).getDisplayCountry(Locale.ENGLISH));
       case LANGUAGE -> named(text, Locale.of(text).getDisplayLanguage(Locale.ENGLISH));
-      case TARGET -> text.equals("0") ? "0 (default target)" : text + " (rule target)";
+      case TARGET -> text.equals("0") ? "0 (default destination)" : text + " (rule destination)";
       default -> named(text, "");
     };
   }

@@ -174,7 +174,7 @@ public class CompareCommandTest {
         .contains("3 URLs", "may count them as visits");
     assertThat(output.out())
         .containsExactly(
-            "3 same, 0 another status, 0 another target, 0 missing here, 0 missing there, 0 could not tell, 0 skipped");
+            "3 same, 0 another status, 0 another destination, 0 missing here, 0 missing there, 0 could not tell, 0 skipped");
     assertThat(requests)
         .containsExactlyInAnyOrder(
             "HEAD old.example/docs",
@@ -619,7 +619,7 @@ public class CompareCommandTest {
         });
     String file = write(lines.toString());
     assertThat(server.run("import", file).err())
-        .filteredOn(line -> line.contains("before the target's query"))
+        .filteredOn(line -> line.contains("before the destination's query"))
         .singleElement()
         .asString()
         .contains("2 links");

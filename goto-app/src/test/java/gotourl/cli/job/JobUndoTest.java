@@ -65,7 +65,7 @@ class JobUndoTest {
             "line 1: code \"docs\" becomes more public, because these restrictions are removed or changed: maxVisits");
     assertThat(imported.out())
         .containsExactly(
-            "-: 1 links added, 0 already there, 2 replaced, 0 refused (at " + server.url() + ")");
+            "-: 1 links added, 0 already there, 2 replaced, 0 rejected (at " + server.url() + ")");
     server.run("edit", "mine", "-title=Mine");
 
     Output dry = server.run("jobs", "1", "-undo", "-dry-run", "-rows");

@@ -213,7 +213,7 @@ class RemoteCommandTest {
 
     assertThat(words(server.run("get", "a"))).contains("state active", "blockedTargets " + URL);
     assertThat(server.run("list").err())
-        .containsExactly("the server blocks a target of these links: a")
+        .containsExactly("the server blocks a destination of these links: a")
         .isEqualTo(server.run("list", "-urls").err());
   }
 

@@ -59,7 +59,7 @@ public final class ShareHandover {
           (share.isCreatedBy(from) || share.isCreatedBy(to))
               && !to.isNone()
               && manages.test(share)
-              && (isEditor || !to.isUser() || isOfLinkOf(share, from, to));
+              && (isEditor || !to.isUser() || isOfOwnLink(share, from, to));
       Optional<Share> moved =
           active
               .filter(each -> follows && shares.worksWithin(each, shares.owners().domainsOf(to)))
@@ -74,12 +74,14 @@ public final class ShareHandover {
     }
   }
 
-  private boolean isOfLinkOf(Share share, Owner one, Owner other) {
+  /** Returns whether a member can change the shared link after the handover. */
+  private boolean isOfOwnLink(Share share, Owner from, Owner member) {
     return share.subject() instanceof Share.OfLink shared
         && shares
             .link(shared)
             .map(Link::owner)
-            .filter(owner -> owner.equals(one) || owner.equals(other))
+            .filter(
+                owner -> owner.equals(from) || shares.owners().withGroups(member).contains(owner))
             .isPresent();
   }
 

@@ -22,17 +22,17 @@ public enum DomainOption {
       "baseUrlRedirect",
       Kind.TARGET,
       fallback(Fallbacks::base, Fallbacks::withBase),
-      "The redirect target for the root URL of the domain. If null, visitors see the home page."),
+      "The redirect destination for the root URL of the domain. If null, visitors see the home page."),
   UNKNOWN_REDIRECT(
       "unknownRedirect",
       Kind.TARGET,
       fallback(Fallbacks::unknown, Fallbacks::withUnknown),
-      "The redirect target for unknown short codes. After the host, {path} stands for the requested path, and {1} to {9} for its segments. If null, the server returns 404."),
+      "The redirect destination for unknown short codes. After the host, {path} stands for the requested path, and {1} to {9} for its segments. If null, the server returns 404."),
   EXPIRED_REDIRECT(
       "expiredRedirect",
       Kind.TARGET,
       fallback(Fallbacks::expired, Fallbacks::withExpired),
-      "The redirect target for links that are expired, used up, not yet valid or disabled. If null, they are treated as unknown short codes."),
+      "The redirect destination for links that are expired, used up, not yet valid or disabled. If null, they are treated as unknown short codes."),
   EXPIRED_STATUS(
       "expiredStatus",
       Kind.GONE_STATUS,
@@ -48,7 +48,7 @@ public enum DomainOption {
       option(
           options -> options.unknownTemplate().map(UrlTemplate::text),
           (options, text) -> options.withUnknownTemplate(text.map(UrlTemplate::new))),
-      "The redirect target for unknown short codes, if it has placeholders."),
+      "The redirect destination for unknown short codes, if it has placeholders."),
   IGNORE_SEPARATORS(
       "ignoreSeparators",
       Kind.FLAG,
@@ -100,7 +100,7 @@ public enum DomainOption {
       "noReferrer",
       Kind.FLAG,
       option(DomainOptions::noReferrer, DomainOptions::withNoReferrer),
-      "Whether redirects have Referrer-Policy: no-referrer, so that the target does not learn which page linked to it. Null means false."),
+      "Whether redirects have Referrer-Policy: no-referrer, so that the destination does not learn which page linked to it. Null means false."),
   NO_INDEX(
       "noIndex",
       Kind.FLAG,
@@ -115,7 +115,7 @@ public enum DomainOption {
       "fetchWithExternalId",
       Kind.FLAG,
       option(DomainOptions::fetchesWithExternalId, DomainOptions::withFetchesWithExternalId),
-      "Whether a server with -outbound also requests the targets of links with an externalId, for titles and link checks. Such a target is often personal. Null means false.");
+      "Whether a server with -outbound also requests the destinations of links with an externalId, for titles and link checks. Such a destination is often personal. Null means false.");
 
   /** The kinds of values. A value is a {@code Boolean}, or a {@code String} that may be unset. */
   public enum Kind {

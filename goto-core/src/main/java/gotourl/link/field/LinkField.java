@@ -62,7 +62,7 @@ public enum LinkField {
       Access.EDIT_OPTION,
       "The domain to move the link to, or DEFAULT for the default domain. The previous short URL becomes a previous code."),
   SHORT_URL("shortUrl", STRING, Access.READ_ONLY, "The full short URL."),
-  LONG_URL("longUrl", text(1, 8192), Access.REQUIRED, "The target URL."),
+  LONG_URL("longUrl", text(1, 8192), Access.REQUIRED, "The destination URL."),
   DOMAIN(
       "domain",
       STRING,
@@ -102,7 +102,7 @@ public enum LinkField {
       "forwardQuery",
       BOOLEAN,
       setting(LinkSettings::forwardsQuery, LinkSettings::withForwardsQuery),
-      "Whether the visitor's query string is added to the target. If both have the same parameter, the visitor's value is used."),
+      "Whether the visitor's query string is added to the destination. If both have the same parameter, the visitor's value is used."),
   REDIRECT_STATUS(
       "redirectStatus",
       oneOf(301L, 302L, 303L, 307L, 308L),
@@ -127,7 +127,7 @@ public enum LinkField {
       "rules",
       JSON,
       setting(LinkSettings::rules, LinkSettings::withRules).custom(),
-      "Redirect rules, which send some visitors to other targets. The first rule whose conditions all match is used."),
+      "Redirect rules, which send some visitors to other destinations. The first rule whose conditions all match is used."),
   RULE_IDS(
       "ruleIds",
       list(Rules.MAX_RULES),
@@ -205,7 +205,7 @@ public enum LinkField {
       setting(
           settings -> settings.extraPath().label(),
           (settings, label) -> settings.withExtraPath(ExtraPath.of(label))),
-      "What to do with a path after the short code: append it to the target, ignore it, or none to treat it as unknown. A template that fits the path takes precedence."),
+      "What to do with a path after the short code: append it to the destination, ignore it, or none to treat it as unknown. A template that fits the path takes precedence."),
   TEMPLATE(
       "template",
       ValueType.template(),
@@ -214,7 +214,7 @@ public enum LinkField {
           (settings, text) ->
               settings.withTemplate(
                   Optional.of(text).filter(each -> !each.isEmpty()).map(UrlTemplate::of))),
-      "The target for a path after the short code, with {1} to {9} for its segments and {path} for all of it. The short code alone redirects to longUrl."),
+      "The destination for a path after the short code, with {1} to {9} for its segments and {path} for all of it. The short code alone redirects to longUrl."),
   ALIASES(
       "aliases",
       list(LinkMetadata.MAX_PREVIOUS_CODES),
@@ -246,7 +246,7 @@ public enum LinkField {
       "expiredUrl",
       ValueType.target(),
       setting(LinkSettings::expiredUrl, LinkSettings::withExpiredUrl),
-      "The target after the link has expired or reached its visit limit. It takes precedence over the domain's expiredRedirect."),
+      "The destination after the link has expired or reached its visit limit. It takes precedence over the domain's expiredRedirect."),
   EXTERNAL_ID(
       "externalId",
       ValueType.externalId(),

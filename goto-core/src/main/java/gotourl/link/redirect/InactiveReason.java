@@ -13,7 +13,7 @@ public enum InactiveReason implements Redirector.Decision {
   USED_UP("it has reached its visit limit"),
   MOVED("its short code was changed, and the link with the new code no longer exists"),
   PATH_NOT_TAKEN("it has no extraPath, and no template that fits this path"),
-  REFUSED("its target is not allowed");
+  REFUSED("its destination is not allowed");
 
   private final String message;
 

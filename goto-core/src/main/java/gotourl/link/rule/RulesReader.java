@@ -99,7 +99,8 @@ public final class RulesReader {
       }
     }
     if (!isStored && faults.isEmpty() && storedBytes(rules, texts) > MAX_STORED_BYTES) {
-      refuse("rules", "the rules are too long in total once their targets are percent-encoded");
+      refuse(
+          "rules", "the rules are too long in total once their destinations are percent-encoded");
     }
     return faults.isEmpty() ? new Valid(new Rules(rules)) : new Invalid(List.copyOf(faults));
   }
@@ -151,7 +152,7 @@ public final class RulesReader {
           place,
           "conditions",
           "a rule needs at least one condition; otherwise it would override all later "
-              + "rules and the link's own target");
+              + "rules and the link's own destination");
     } else if (count > Rules.MAX_CONDITIONS) {
       refuse(
           place, "conditions", "a rule may have at most " + Rules.MAX_CONDITIONS + " conditions");

@@ -390,7 +390,7 @@ public final class UrlGuard {
   private Warning warning(Takeover takeover) {
     return new Warning(
         takeover.kind().code(),
-        "This takes over %s%s, which has so far redirected to the target of %s."
+        "This takes over %s%s, which has so far redirected to the destination of %s."
             .formatted(
                 urls.baseOf(takeover.domain()).shortUrl(takeover.code()),
                 takeover.isBelow() ? "/*" : "",
@@ -402,7 +402,7 @@ public final class UrlGuard {
     return new RedirectLoops(write, urls, true)
         .find(write.after())
         .filter(_ -> new RedirectLoops(write, urls, false).find(before).isEmpty())
-        .map("the link would redirect to itself; change its target %s first"::formatted)
+        .map("the link would redirect to itself; change its destination %s first"::formatted)
         .map(reason -> moves ? new Edited.DomainRefused(reason) : new Edited.TargetRefused(reason));
   }
 

@@ -123,7 +123,7 @@ class RulesReaderTest {
         "rules[2].conditions[1].name: must not be set for the condition type device",
         "rules[2].conditions[1].value: the value is missing",
         "rules[3].conditions: a rule needs at least one condition; otherwise it would"
-            + " override all later rules and the link's own target");
+            + " override all later rules and the link's own destination");
   }
 
   @Test

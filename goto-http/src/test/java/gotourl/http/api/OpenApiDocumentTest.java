@@ -74,7 +74,7 @@ class OpenApiDocumentTest {
         String sent = isPlain ? target.replace("?unknown=1", "") : target;
         Response response = server.exchange(TestServer.request(method, sent, admin));
         assertThat(response.status()).as(method + " " + sent).isLessThan(500);
-        if (response.status() != 405 && !response.body().contains("nothing for this secret")) {
+        if (response.status() != 405 && !response.body().contains("nothing for this API key")) {
           served.add(method + " " + path);
         }
       }

@@ -180,7 +180,7 @@ class ApiClickOriginsTest {
             "channel: must be a comma-separated list of these channels: search, social, email, ai,"
                 + " qr, direct, other",
             "qr: must be true or false",
-            "rule: must be \"default\" for the link's own target, or the ID of a rule");
+            "rule: must be \"default\" for the link's own destination, or the ID of a rule");
   }
 
   @Test

@@ -297,7 +297,7 @@ class ApiClicksTest {
             "top: must be an integer from 1 to 1000",
             "bots: must be \"exclude\", \"include\" or \"only\"",
             "country: must be a comma-separated list of two-letter country codes, such as DE",
-            "target: must be 0 for the link's own target, or the number of a rule");
+            "target: must be 0 for the link's own destination, or the number of a rule");
     assertThat(admin.get(STATS + "?domain=none&from=2026-12-02&to=2026-12-01").errors())
         .containsExactly(
             "domain: is not a domain of this server",

@@ -114,7 +114,7 @@ final class ClickFiles implements AutoCloseable {
   }
 
   static String unreadable(MonthFileId fileId) {
-    return (fileId.isOrphans() ? "the orphan visits for " : "the clicks for ")
+    return (fileId.isOrphans() ? "the unmatched visits for " : "the clicks for ")
         + fileId.month()
         + " cannot be read";
   }

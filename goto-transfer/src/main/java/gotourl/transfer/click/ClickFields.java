@@ -149,8 +149,8 @@ public final class ClickFields {
     return Arrays.stream(Orphan.values())
         .filter(kind -> kind.apiName().equals(value))
         .findFirst()
-        .orElseThrow(
-            () -> new InvalidRowException(QuotedText.of(value) + " is not a valid orphan type"));
+        .orElseThrow(() ->
+            new InvalidRowException(QuotedText.of(value) + " is not a kind of unmatched visit"));
   }
 
   /** Parses a host, a host with a path, or a URL. */
@@ -192,7 +192,7 @@ public final class ClickFields {
       throw new InvalidRowException(
           code.isEmpty()
               ? "the click has no short code"
-              : "the click has both a short code and an orphan type");
+              : "the click has both a short code and a value for orphan");
     }
     if (!path.isEmpty() && !orphan.equals(Optional.of(Orphan.UNKNOWN))) {
       throw new InvalidRowException(

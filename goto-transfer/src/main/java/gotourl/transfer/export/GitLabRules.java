@@ -68,7 +68,8 @@ final class GitLabRules {
     }
     Matcher placeholder = PLACEHOLDER.matcher(target);
     if (placeholder.find()) {
-      return Optional.of("GitLab Pages replaces \"" + placeholder.group() + "\" in its target");
+      return Optional.of(
+          "GitLab Pages replaces \"" + placeholder.group() + "\" in its destination");
     }
     return syntaxLoss(from, target);
   }
@@ -79,7 +80,7 @@ final class GitLabRules {
       return Optional.empty();
     }
     return REPEATED_SLASH.matcher(target).find()
-        ? Optional.of("GitLab Pages merges repeated slashes in the target for its paths")
+        ? Optional.of("GitLab Pages merges repeated slashes in the destination for its paths")
         : syntaxLoss(from, target).map(loss -> loss + " in the rule for its paths");
   }
 
@@ -95,7 +96,7 @@ final class GitLabRules {
           "GitLab Pages does not support paths with more than " + MAX_SLASHES + " segments");
     }
     if (INVALID_ESCAPE.matcher(QUERY.matcher(target).replaceFirst("")).find()) {
-      return Optional.of("GitLab Pages cannot parse its target");
+      return Optional.of("GitLab Pages cannot parse its destination");
     }
     return Optional.empty();
   }

@@ -174,11 +174,11 @@ final class NetlifyRedirects implements FormatWriter {
     // Hosts do not encode values. An & in a value would add a parameter, and GitLab Pages even
     // decodes %3F and %23, which would replace the target's query.
     if (!rule.values().isEmpty() && !rule.endsInPath()) {
-      return Optional.of("a visitor could change the target's query or fragment");
+      return Optional.of("a visitor could change the destination's query or fragment");
     }
     List<String> literals = rule.literals();
     if (literals.stream().anyMatch(PLACEHOLDER.asPredicate())) {
-      return Optional.of("the format would read a colon in the target as a placeholder");
+      return Optional.of("the format would read a colon in the destination as a placeholder");
     }
     if (literals.stream().skip(1).anyMatch(NAME_PART.asPredicate())) {
       return Optional.of("the format cannot put a letter, digit or _ after a placeholder");

@@ -240,7 +240,7 @@ final class NginxMap implements FormatWriter {
     String code = link.code();
     String decomposed = decomposed(code);
     if (!row(link.domain(), code, ignoresCase, redirectType + link.target())) {
-      links.omit(link, "the export already contains too many very long targets");
+      links.omit(link, "the export already contains too many very long destinations");
       return;
     }
     redirectTypes.merge(redirectType, 1L, Long::sum);

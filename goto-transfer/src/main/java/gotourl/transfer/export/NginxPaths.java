@@ -56,7 +56,7 @@ final class NginxPaths {
       return Optional.of("its code has a semicolon");
     }
     return value(rule).length() > NginxText.MAX_WORD_BYTES
-        ? Optional.of("its target is too long for a regular expression map")
+        ? Optional.of("its destination is too long for a regular expression map")
         : Optional.empty();
   }
 

@@ -96,7 +96,7 @@ final class StaticLinkFilter {
         }
         yield policy.permits(link.target())
             ? Optional.empty()
-            : Optional.of("its target is not allowed");
+            : Optional.of("its destination is not allowed");
       }
     };
   }
@@ -104,7 +104,7 @@ final class StaticLinkFilter {
   private static List<String> losses(LinkSettings settings) {
     List<String> losses = new ArrayList<>();
     if (!settings.rules().isEmpty()) {
-      losses.add("its redirect rules are omitted, so it always uses its default target");
+      losses.add("its redirect rules are omitted, so it always uses its default destination");
     }
     settings.validUntil().ifPresent(until -> losses.add("it will not expire at " + until));
     if (settings.cacheSeconds() != 0) {
@@ -149,7 +149,7 @@ final class StaticLinkFilter {
     for (NamedDomain domain : domains.all()) {
       DomainOptions options = domain.options();
       if (!domain.fallbacks().equals(Fallbacks.NONE) || options.unknownTemplate().isPresent()) {
-        omissions.accept("domain " + domain.name() + ": its fallback targets are omitted");
+        omissions.accept("domain " + domain.name() + ": its fallback destinations are omitted");
       }
       if (options.ignoresSeparators()) {
         omissions.accept("domain " + domain.name() + ": hyphens and underscores are not ignored");

@@ -214,7 +214,7 @@ public final class SourceFile implements Closeable {
     }
     List<String> names = shape.outermostNames();
     if (!names.isEmpty()) {
-      return "it is JSON, but no fields were recognized as the code and target of a link; it has "
+      return "it is JSON, but no fields were recognized as the code and destination of a link; it has "
           + names.stream().limit(MAX_NAMES).map(QuotedText::of).collect(joining(", "))
           + ". Map the fields with -columns code=NAME,url=NAME";
     }

@@ -298,7 +298,7 @@ final class SqlDump implements Source {
       ready.add(
           new Row.Unreadable(
               at(1),
-              "the dump has no table with known columns for a code and a target; include its CREATE"
+              "the dump has no table with known columns for a code and a destination; include its CREATE"
                   + " TABLE statement, or map the columns with -columns code=NAME,url=NAME",
               Code.UNKNOWN_COLUMNS.of()));
     } else {

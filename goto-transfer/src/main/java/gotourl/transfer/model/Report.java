@@ -87,7 +87,7 @@ public record Report(
         + redirects.changed()
         + (refused + taken + renamed == 0
             ? ""
-            : "; further rows that are refused, taken or renamed: " + (refused + taken + renamed));
+            : "; further rows that are rejected, taken or renamed: " + (refused + taken + renamed));
   }
 
   /** Returns the total number of rows, including clicks. */
@@ -121,7 +121,7 @@ public record Report(
         + unlessZero(renamed, " under another code, ")
         + unlessZero(taken, " taken, ")
         + refused
-        + " refused"
+        + " rejected"
         + (conflicts == 0 ? "" : ", " + Plural.of(conflicts, "conflict"));
   }
 
@@ -162,7 +162,7 @@ public record Report(
           + same
           + " already there, "
           + refused
-          + " refused";
+          + " rejected";
     }
   }
 }

@@ -75,7 +75,7 @@ final class ApacheRules {
     }
     if (urls.size() != 2) {
       throw new InvalidRowException(
-          "expected an optional status, a source and a target; put quotes around URLs with spaces");
+          "expected an optional status, a source and a destination; put quotes around URLs with spaces");
     }
     return new Redirect(urls.getFirst(), syntax, withoutVariables(urls.getLast()))
         .withStatus(status)
@@ -84,7 +84,7 @@ final class ApacheRules {
 
   private static Redirect rewrite(List<String> arguments, String base) throws InvalidRowException {
     if (arguments.size() < 2) {
-      throw new InvalidRowException("the target is missing", Code.MISSING_URL.of());
+      throw new InvalidRowException("the destination is missing", Code.MISSING_URL.of());
     }
     String target = withoutVariables(arguments.get(1)).replace("\\$", "%24");
     target = target.replaceAll("\\\\(.)", "$1");

@@ -228,7 +228,7 @@ final class CaddyReader implements RuleReader {
         node.line().requireIntact();
         if (arguments.isEmpty() || arguments.size() > 2 || !node.block().isEmpty()) {
           throw new InvalidRowException(
-              "expected an optional matcher, a target and an optional status");
+              "expected an optional matcher, a destination and an optional status");
         }
         int status = status(arguments.size() == 1 ? "" : arguments.getLast());
         Redirect rule = match.redirectTo(arguments.getFirst(), status);

@@ -69,7 +69,7 @@ public final class GolinkFormat implements RuleFormat.Json {
       warn(
           rule,
           Code.PATH_BEFORE_QUERY,
-          "a path is added before the target's query or fragment, not after it",
+          "a path is added before the destination's query or fragment, not after it",
           rows);
     }
     return link;

@@ -69,7 +69,7 @@ final class NetlifyReader implements RuleReader {
 
   private static Redirect parse(List<String> words) throws InvalidRowException {
     if (words.size() < 2) {
-      throw new InvalidRowException("the target is missing", Code.MISSING_URL.of());
+      throw new InvalidRowException("the destination is missing", Code.MISSING_URL.of());
     }
     String source = words.getFirst();
     if (words.size() > 2 && PARAMETER.matcher(words.get(1)).matches()) {
@@ -88,7 +88,9 @@ final class NetlifyReader implements RuleReader {
     throw PARAMETER.matcher(options.getFirst()).matches()
         ? Refusals.condition(extra)
         : new InvalidRowException(
-            "unexpected " + QuotedText.of(extra) + " after the target; write spaces in URLs as %20",
+            "unexpected "
+                + QuotedText.of(extra)
+                + " after the destination; write spaces in URLs as %20",
             Code.INVALID_VALUE.of(extra));
   }
 }

@@ -72,7 +72,7 @@ final class NginxExportRules {
     }
     rememberedChars += key.length() + value.length() + ENTRY_CHARS;
     if (rememberedChars > MAX_REMEMBERED_CHARS) {
-      throw new IOException("it has too many very long targets or rules for paths");
+      throw new IOException("it has too many very long destinations or rules for paths");
     }
   }
 

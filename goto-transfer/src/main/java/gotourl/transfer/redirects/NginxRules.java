@@ -143,12 +143,13 @@ final class NginxRules {
 
   private Redirect entry(Directive directive) throws InvalidRowException {
     if (directive.words().size() != 2) {
-      throw new InvalidRowException("expected a source, a target and a semicolon");
+      throw new InvalidRowException("expected a source, a destination and a semicolon");
     }
     String variable = directive.map().isEmpty() ? "" : directive.map().getLast();
     Redirect use = uses.get(variable);
     if (use == null && hasServer && !variable.isEmpty()) {
-      throw Refusals.notARedirect(variable, "is not the target of a return or rewrite directive");
+      throw Refusals.notARedirect(
+          variable, "is not the destination of a return or rewrite directive");
     }
     String key = directive.name();
     String value = directive.words().getLast();

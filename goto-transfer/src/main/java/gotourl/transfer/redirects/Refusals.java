@@ -41,12 +41,13 @@ public final class Refusals {
 
   public static InvalidRowException template(String target, String reason) {
     return new InvalidRowException(
-        "the target " + QuotedText.of(target) + " " + reason, Code.UNSUPPORTED_TEMPLATE.of(target));
+        "the destination " + QuotedText.of(target) + " " + reason,
+        Code.UNSUPPORTED_TEMPLATE.of(target));
   }
 
   public static InvalidRowException relativeTarget(String target) {
     return new InvalidRowException(
-        "the target "
+        "the destination "
             + QuotedText.of(target)
             + " is relative; name its site, for example with -site https://example.com",
         Code.RELATIVE_URL.of(target));

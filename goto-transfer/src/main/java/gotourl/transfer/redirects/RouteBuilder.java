@@ -50,7 +50,7 @@ final class RouteBuilder {
     if (!isTableRow && !target.isEmpty() && !ABSOLUTE.matcher(target).lookingAt()) {
       // The URL policy would take "page.html" for a host name.
       throw new InvalidRowException(
-          "the target " + QuotedText.of(target) + " must be a URL or start with a slash",
+          "the destination " + QuotedText.of(target) + " must be a URL or start with a slash",
           Code.INVALID_URL.of(target));
     }
     String template = TargetPattern.toTemplate(target, rule.syntax(), source);

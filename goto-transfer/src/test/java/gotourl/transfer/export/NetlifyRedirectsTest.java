@@ -130,11 +130,11 @@ class NetlifyRedirectsTest {
     assertThat(written()).hasSize(8);
     assertThat(reported)
         .containsExactly(
-            "code \"wiki\": GitLab Pages replaces \":Random\" in its target",
+            "code \"wiki\": GitLab Pages replaces \":Random\" in its destination",
             "code \"promo\": GitLab Pages confuses its code with an earlier one that differs only in case",
             "code \"ü\": GitLab Pages cannot match its code",
             "code \"deep\": GitLab Pages does not support paths with more than 25 segments",
-            "code \"odd\": GitLab Pages cannot parse its target");
+            "code \"odd\": GitLab Pages cannot parse its destination");
   }
 
   @Test

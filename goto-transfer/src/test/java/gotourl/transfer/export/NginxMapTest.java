@@ -136,7 +136,8 @@ class NginxMapTest {
     assertThat(reported)
         .isNotEmpty()
         .allMatch(line ->
-            line.endsWith(" is omitted: the export already contains too many very long targets"));
+            line.endsWith(
+                " is omitted: the export already contains too many very long destinations"));
     assertThat(maps(file).getFirst()).hasSize(200 - reported.size());
   }
 

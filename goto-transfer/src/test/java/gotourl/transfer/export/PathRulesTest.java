@@ -80,10 +80,10 @@ class PathRulesTest {
       delimiter = '|',
       textBlock =
           """
-          https://b.example/?q={1}        | a visitor could change the target's query or fragment
-          https://b.example/#{path}       | a visitor could change the target's query or fragment
-          https://b.example/{1}?safe=1    | a visitor could change the target's query or fragment
-          https://b.example/Help:All/{1}  | the format would read a colon in the target as a placeholder
+          https://b.example/?q={1}        | a visitor could change the destination's query or fragment
+          https://b.example/#{path}       | a visitor could change the destination's query or fragment
+          https://b.example/{1}?safe=1    | a visitor could change the destination's query or fragment
+          https://b.example/Help:All/{1}  | the format would read a colon in the destination as a placeholder
           https://b.example/{1}_x         | the format cannot put a letter, digit or _ after a placeholder
           https://b.example/{1}/x/{path}  | its template combines {path} with numbered placeholders
           """)
@@ -122,7 +122,7 @@ class PathRulesTest {
     assertThat(report)
         .containsExactly(
             "code \"long\": its rule for paths is too long for Cloudflare Pages",
-            "code \"slashes\": GitLab Pages merges repeated slashes in the target for its paths",
+            "code \"slashes\": GitLab Pages merges repeated slashes in the destination for its paths",
             "the file has 501 rules for paths, but Cloudflare Pages uses only the first 100",
             "the file has 1002 rules, but GitLab Pages uses only the first 1000");
   }
@@ -159,7 +159,7 @@ class PathRulesTest {
     assertThat(nginxRules()).singleElement().asString().contains("/find/");
     assertThat(report)
         .containsExactly(
-            OMITTED + "its target is too long for a regular expression map",
+            OMITTED + "its destination is too long for a regular expression map",
             "code \"b;c\": paths after its code are omitted, because its code has a semicolon",
             "code \"mail\": paths after its code are omitted, because they can be appended only to"
                 + " an http or https URL",

@@ -95,7 +95,7 @@ class StaticLinkFilterTest {
             "code \"b\" is omitted: it is in the trash",
             "code \"e\" is omitted: it has expired",
             "code \"s\" is omitted: it is not active yet",
-            "code \"t\" on go.example is omitted: its target is not allowed");
+            "code \"t\" on go.example is omitted: its destination is not allowed");
   }
 
   @Test
@@ -121,7 +121,7 @@ class StaticLinkFilterTest {
 
     assertThat(reported)
         .containsExactly(
-            "code \"a\": its redirect rules are omitted, so it always uses its default target;"
+            "code \"a\": its redirect rules are omitted, so it always uses its default destination;"
                 + " it will not expire at 2030-01-01T00:00:00Z;"
                 + " its cache duration is omitted; its social preview is omitted; and more");
     assertThat(staticLinks.count()).isEqualTo(1);
@@ -136,7 +136,8 @@ class StaticLinkFilterTest {
     staticLinks.reportFallbacks(
         new DomainList(MAIN, List.of(OTHER, OTHER.withFallbacks(fallbacks))));
 
-    assertThat(reported).containsExactly("domain go.example: its fallback targets are omitted");
+    assertThat(reported)
+        .containsExactly("domain go.example: its fallback destinations are omitted");
   }
 
   private static PasswordHash password() {

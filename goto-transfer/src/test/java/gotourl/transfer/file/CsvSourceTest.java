@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class CsvSourceTest {
 
   private static final String NO_LINKS =
-      "line 1 warning: no row has both a readable code and a readable target";
+      "line 1 warning: no row has both a readable code and a readable destination";
 
   @Test
   void eachRowBecomesALinkWithItsStartingLine() throws IOException {
@@ -335,7 +335,7 @@ class CsvSourceTest {
   void aFileWithoutAUsableHeaderIsReported() throws IOException {
     assertThat(rows("name,age\nx,1\ny,2\n"))
         .containsExactly(
-            "line 1 refused: no column found for the code (or short URL) and the target; line 1"
+            "line 1 refused: no column found for the code (or short URL) and the destination; line 1"
                 + " has \"name\", \"age\"");
     assertThat(rows("code,url,\"torn\na,u,t\n"))
         .containsExactly(

@@ -67,7 +67,8 @@ class GoLinkServicesImportTest {
   @Test
   void differencesFromGolinkAreReported() throws IOException {
     assertThat(golink("http://x/{{PathEscape .Path}}").getFirst()).contains("warning", "%2F");
-    assertThat(golink("http://x/?q=").getFirst()).contains("warning", "before the target's query");
+    assertThat(golink("http://x/?q=").getFirst())
+        .contains("warning", "before the destination's query");
   }
 
   @Test

@@ -368,7 +368,7 @@ class RedirectFilesTest {
   void reportsMissingSemicolons() throws IOException {
     assertThat(Imported.file("/a https://t/a\n/b https://t/b;\n/c https://t/c;\n/d https://t/d"))
         .containsExactly(
-            "refused source \"/a\": expected a source, a target and a semicolon",
+            "refused source \"/a\": expected a source, a destination and a semicolon",
             "warning default-status",
             "c https://t/c",
             "refused source \"/d\": the semicolon at the end is missing");

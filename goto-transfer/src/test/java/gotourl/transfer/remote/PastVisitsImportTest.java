@@ -308,7 +308,7 @@ class PastVisitsImportTest {
         .anySatisfy(row ->
             assertThat(row)
                 .endsWith(
-                    "code \"a\" has a different target on this server, so its 5 clicks were skipped"));
+                    "code \"a\" has a different destination on this server, so its 5 clicks were skipped"));
     runImport(ImportOptions.DEFAULT.onConflict(OnConflict.RENAME));
     runImport(ImportOptions.DEFAULT.onConflict(OnConflict.RENAME));
 

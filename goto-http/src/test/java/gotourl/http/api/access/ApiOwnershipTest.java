@@ -431,7 +431,9 @@ public class ApiOwnershipTest {
   void aHandoverMovesTheSharesThatWorkWithinTheNewOwnersDomains() throws Exception {
     TestTeam team = new TestTeam(accounts, "editor");
     team.admin.post("domains", "{'name': 'go.example'}");
-    team.admin.patch("users/" + team.user(TestTeam.BOB).number(), "{'domains': ['go.example']}");
+    team.admin.patch(
+        "users/" + team.user(TestTeam.BOB).number(),
+        "{'role': 'editor', 'domains': ['go.example']}");
     team.ada.post("shares", "{'domain': 'go.example'}");
     team.ada.post("shares", "{'domain': 'DEFAULT'}");
     team.admin.post("shares", "{'domain': 'go.example'}");
@@ -471,6 +473,7 @@ public class ApiOwnershipTest {
     assertThat(shareCreators(team))
         .containsExactlyInAnyOrder("Bob null true", "Bob null true", "Ada null true");
 
+    team.admin.patch("users/" + team.user(TestTeam.BOB).number(), "{'groups': ['sales']}");
     handOver(team.admin, team.adaId, team.bobId);
     assertThat(shareCreators(team)).containsOnly("Bob null true");
     assertThat(guest.get("shared-stats").status()).isEqualTo(200);

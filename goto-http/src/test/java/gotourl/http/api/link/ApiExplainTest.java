@@ -119,7 +119,7 @@ class ApiExplainTest {
     assertThat(explain("off", "")).containsEntry("obstacle", "it is disabled");
     assertThat(explain("bin", "")).containsEntry("obstacle", "it is in the trash");
     assertThat(explain("bad", ""))
-        .containsEntry("obstacle", "its target is not allowed")
+        .containsEntry("obstacle", "its destination is not allowed")
         .containsEntry("leadsTo", null);
     ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
     admin.post(

@@ -219,6 +219,6 @@ class ApiRulesTest {
                 .post("{\"longUrl\": \"https://example.org/\", \"rules\": [" + rules + "]}")
                 .errors())
         .containsExactly(
-            "rules: is not allowed: the rules are too long in total once their targets are percent-encoded");
+            "rules: is not allowed: the rules are too long in total once their destinations are percent-encoded");
   }
 }

@@ -140,7 +140,7 @@ class UrlGuardTest {
   void aWarningNamesBothLinks() throws IOException {
     assertThat(warnings(create("", "'shortCode': 'summerfest'")))
         .containsExactly(
-            "%s=\"This takes over %ssummerfest, which has so far redirected to the target of %2$sSummerFest.\""
+            "%s=\"This takes over %ssummerfest, which has so far redirected to the destination of %2$sSummerFest.\""
                 .formatted(SIMILAR, OWN));
   }
 
@@ -385,7 +385,7 @@ class UrlGuardTest {
         .extracting(response -> response.one("Goto-Warning").replaceFirst("=.*", ""))
         .containsExactly("hides-forwarded-path", "hides-forwarded-path", SIMILAR);
     assertThat(responses.getFirst().body())
-        .contains("redirected to the target of " + OWN + "docs.");
+        .contains("redirected to the destination of " + OWN + "docs.");
   }
 
   private RawClient.Response shlink(String key, String body) throws IOException {

@@ -103,7 +103,7 @@ class ApiStaticExportTest {
     Reply report = admin.get(told.header("Location") + "/report");
 
     assertThat(report.response().body())
-        .isEqualTo("{\"words\":\"code \\\"old\\\" is omitted: its target is not allowed\"}\n");
+        .isEqualTo("{\"words\":\"code \\\"old\\\" is omitted: its destination is not allowed\"}\n");
   }
 
   @Test

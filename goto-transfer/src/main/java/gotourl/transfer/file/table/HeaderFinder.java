@@ -289,7 +289,9 @@ public final class HeaderFinder {
     return "no column found for "
         + (header.hasTargets()
             ? "the code (or short URL)"
-            : header.hasCodes() ? "the target" : "the code (or short URL) and the target");
+            : header.hasCodes()
+                ? "the destination"
+                : "the code (or short URL) and the destination");
   }
 
   /** Returns the row most likely to be the header, judging mainly by its known column names. */

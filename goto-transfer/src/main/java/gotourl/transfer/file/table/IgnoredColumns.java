@@ -159,12 +159,12 @@ public final class IgnoredColumns {
     ColumnAdvice advice = new ColumnAdvice(options, head);
     String prefer = advice.byName(counts.index, ColumnCorrections.PREFER).flag();
     if (counts.withAddedParameters == counts.different) {
-      return "; to use it as the target, pass " + prefer;
+      return "; to use it as the destination, pass " + prefer;
     }
     return counts.all == rows
-        ? "; to use it as the target, pass "
+        ? "; to use it as the destination, pass "
             + advice.byNumber(counts.index, TableColumn.TARGET.label()).flag()
-        : "; to use it for the %s to whose target it only adds parameters, pass %s"
+        : "; to use it for the %s to whose destination it only adds parameters, pass %s"
             .formatted(Plural.of(counts.withAddedParameters, "link"), prefer);
   }
 }

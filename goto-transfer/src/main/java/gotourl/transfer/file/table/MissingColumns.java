@@ -51,7 +51,7 @@ final class MissingColumns {
       codes = "; without %d=%s, each link gets a new code".formatted(code.get() + 1, CODE);
     }
     if (!head.hasTargets()) {
-      conditions.add(describe(target.get()) + " has the targets");
+      conditions.add(describe(target.get()) + " has the destinations");
     }
     Optional<Integer> taken = code.or(this::detectedCode);
     String pair = head.hasTargets() ? "" : ofUrlPair(target.get(), taken);
@@ -83,7 +83,7 @@ final class MissingColumns {
     if (code.filter(this::hasStatuses).isPresent()) {
       advice = advice.byNumber(code.get(), TableColumn.REDIRECT_STATUS.label());
     }
-    return "; if %s has the codes and %s has the targets, pass %s"
+    return "; if %s has the codes and %s has the destinations, pass %s"
         .formatted(describe(first), describe(second), advice.flag());
   }
 

@@ -379,7 +379,7 @@ final class TableLink {
     utm.contradiction(target)
         .ifPresent(cell ->
             warn(
-                "the UTM columns are not added, because the target has another %s than %s; correct the cell or the target"
+                "the UTM columns are not added, because the destination has another %s than %s; correct the cell or the destination"
                     .formatted(cell.getKey(), QuotedText.of(cell.getValue())),
                 Code.UTM_CONFLICT.of(cell.getKey(), cell.getValue())));
   }

@@ -108,7 +108,7 @@ public final class TableSource implements Source {
       pending.add(
           new Row.Warning(
               place,
-              "there is no code column, so each link gets a new code derived from its target",
+              "there is no code column, so each link gets a new code derived from its destination",
               Code.GENERATED_CODES.of()));
     }
   }
@@ -173,7 +173,7 @@ public final class TableSource implements Source {
         if (hasRows && !reader.hasLinks() && head.hasHeader()) {
           pending.add(
               Row.Warning.noLinks(
-                  headerPlace, "no row has both a readable code and a readable target"));
+                  headerPlace, "no row has both a readable code and a readable destination"));
         }
         hasEnded = true;
         reportReading();

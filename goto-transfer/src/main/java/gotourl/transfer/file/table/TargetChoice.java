@@ -129,7 +129,7 @@ final class TargetChoice {
     int index = best(row, head.target());
     if (index != head.target() && candidates.contains(index) && reported.add(index)) {
       warnings.accept(
-          "targets are read from the column %s, because it adds campaign parameters to %s; to ignore it, pass %s"
+          "destinations are read from the column %s, because it adds campaign parameters to %s; to ignore it, pass %s"
               .formatted(
                   QuotedText.of(head.name(index)),
                   QuotedText.of(head.name(head.target())),
@@ -198,7 +198,7 @@ final class TargetChoice {
     String source = head.sourceOf(row);
     return new AmbiguousColumnsException(
         row.place(),
-        "the target is ambiguous, because the column %s adds both campaign parameters and others to %s"
+        "the destination is ambiguous, because the column %s adds both campaign parameters and others to %s"
             .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
         new Reading(
             advice.byName(index, ColumnCorrections.IGNORE).mapping(),

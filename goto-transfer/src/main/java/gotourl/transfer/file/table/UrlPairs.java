@@ -105,7 +105,7 @@ final class UrlPairs {
     int target = header().target();
     return new Row.Warning(
         rows.getFirst().place(),
-        "targets are read from the column \"%s\"; if it has the short URLs, pass %s"
+        "destinations are read from the column \"%s\"; if it has the short URLs, pass %s"
             .formatted(target + 1, reading(example(), 1 - target).flag()),
         Code.TARGET_COLUMN.of(found.name(target)));
   }
