@@ -34,7 +34,7 @@ const withoutTags = (/** @type {Dimension[]} */ by) => by.filter((dimension) => 
  * Returns the API's parameters. A selection has its dates, and also the name of a period that the server must know.
  *
  * @param {Selection} selection
- * @param {Selection} parameters replace those of the selection
+ * @param {Selection} parameters replace the selection's parameters
  * @returns {Selection}
  */
 const queryOf = (selection, parameters) => ({
