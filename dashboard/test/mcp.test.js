@@ -69,6 +69,8 @@ for (const revision of ['2026-07-28', '2025-11-25']) {
     }
     await server.click(best, { 'User-Agent': 'curl/8' });
     await server.clicksCounted();
+    // A click is recorded after its response.
+    await eventually(async () => (await server.call('GET', `stats?tag=${tag}&bots=include`)).clicks, 4);
 
     const zone = 'Pacific/Kiritimati';
     const report = await call('get_statistics', {

@@ -123,7 +123,7 @@ browserTest('the statistics of a link on a private domain cannot be shared', asy
   await page.goto(`${server.url}/-/#/link?code=plans&domain=team.localhost`);
   await page.getByRole('heading', { name: 'plans' }).waitFor();
   await page.getByRole('region', { name: 'Statistics' }).waitFor();
-  await share.and(page.getByTitle('cannot be shared')).click();
+  await share.and(page.locator('.locked')).click();
   await page.getByRole('dialog').getByText('private domains cannot be shared').waitFor();
 });
 

@@ -364,7 +364,7 @@ browserTest(
     await eventually(() => page.evaluate(() => navigator.clipboard.readText()), url);
     await eventually(
       () => page.getByRole('navigation', { name: 'Settings' }).getByRole('link').allInnerTexts(),
-      ['Account', 'UTM templates', 'Shared statistics'],
+      ['Account', 'Tags', 'UTM templates', 'Shared statistics'],
     );
     await chooseAction(page, 'partner', 'Revoke');
     await dialogButton(page, 'Revoke').click();

@@ -136,7 +136,9 @@ class BasePathTest {
             .toList();
     assertThat(references).isNotEmpty().allMatch(url -> url.startsWith(BASE + "/"));
     for (String reference : references) {
-      assertThat(get(reference).status()).as(reference).isEqualTo(200);
+      assertThat(get(reference).status())
+          .as(reference)
+          .isEqualTo(reference.endsWith("/session") ? 401 : 200);
     }
   }
 

@@ -44,7 +44,13 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
         refuseOwnExport(link.stated().cells());
       }
     }
-    if (onConflict != OnConflict.REPLACE || link == null || !link.stated().cells().isOurs()) {
+    if (link == null || !link.stated().cells().isOurs()) {
+      return row;
+    }
+    if (onConflict == OnConflict.UPDATE && link.stated().cells().exportedAs().isEmpty()) {
+      throw incomplete(); // It may be this server's own export.
+    }
+    if (onConflict != OnConflict.REPLACE) {
       return row;
     }
     try {
@@ -78,11 +84,7 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
   private SourceLink withBase(SourceLink row) throws InvalidRowException {
     ExportedCells cells = row.stated().cells();
     if (cells.exportedAs().isEmpty() || !cells.columns().containsKey(LinkField.SHORT_URL)) {
-      throw new TransferException(
-          "the file is Goto's CSV export, but lacks the column shortUrl or exportedAs, so its edits"
-              + " cannot be told from later changes in Goto; export again and repeat the edits, or"
-              + " add only the missing links with -on-conflict keep",
-          Code.INCOMPLETE_SHEET);
+      throw incomplete();
     }
     if (cells.exportedAs().get().isEmpty()) {
       return withoutCodesIfTaken(row);
@@ -131,6 +133,14 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
 
   private Optional<CodeHolder> find(SourceLink row) {
     return domains.key(row.domain(), row.code()).flatMap(codes::find);
+  }
+
+  private static TransferException incomplete() {
+    return new TransferException(
+        "the file is Goto's CSV export, but lacks the column shortUrl or exportedAs, so its edits"
+            + " cannot be told from later changes in Goto; export again and repeat the edits, or"
+            + " add only the missing links with -on-conflict keep",
+        Code.INCOMPLETE_SHEET);
   }
 
   private static InvalidRowException mismatch(SourceLink row) {

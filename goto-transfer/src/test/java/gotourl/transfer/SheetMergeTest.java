@@ -215,6 +215,13 @@ class SheetMergeTest {
   }
 
   @Test
+  void anUpdateStopsAtAnExportThatMayBeThisServersOwn() throws Exception {
+    String file = server.sheet().drop("exportedAs").text();
+
+    assertThat(server.failure(UPDATE, file).code()).isEqualTo(Code.INCOMPLETE_SHEET.word());
+  }
+
+  @Test
   void anExportThatIsCutOffAfterEnabledOnlyAddsLinks() throws Exception {
     Sheet sheet =
         server.sheet().keep("shortCode", "shortUrl", "longUrl", "title", "note", "enabled");

@@ -1,6 +1,5 @@
 package gotourl.store.embedded.record;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.ExternalIdentity;
@@ -34,14 +33,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** A record's kind and payload. It survives a round trip, and all its readers agree. */
 public final class RecordTarget implements FuzzTarget {
@@ -189,14 +187,10 @@ public final class RecordTarget implements FuzzTarget {
     assertThat(fields.isArchived()).isEqualTo(link.metadata().archived());
     assertThat(link.isCurrentCode() || frame.mayBeOtherCode()).isTrue();
     assertThat(fields.author()).isEqualTo(link.author());
-    assertThat(fields.countTags(Arrays.stream(tags).sorted().toArray())).isEqualTo(tags.length);
-    for (String text :
-        List.of(
-            link.key().code(), link.target(), link.metadata().title(), link.metadata().note())) {
-      if (Ascii.isAscii(text)) {
-        assertThat(fields.contains(text.toLowerCase(Locale.ROOT).getBytes(UTF_8))).isTrue();
-      }
-    }
+    IntStream.Builder visited = IntStream.builder();
+    fields.forEachTag(visited);
+    assertThat(visited.build().toArray()).containsExactlyInAnyOrder(tags);
+    assertThat(fields.title()).isEqualTo(link.metadata().title());
 
     int kind = RecordCodec.encodeMoved(out.clear(), COMPACTED, frame);
     assertThat(((JournalRecord.Put) RecordCodec.decode(COMPACTED, kind, out.flip())).link())

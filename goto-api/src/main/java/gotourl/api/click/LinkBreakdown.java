@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Turns a breakdown by link number into rows. Clicks on a link's other codes count toward that
  * link, and all deleted links are combined into one row.
  */
-record LinkRows(LinkLabels labels, int top, boolean isShared, boolean isAggregate) {
+record LinkBreakdown(LinkLabels labels, int top, boolean isShared, boolean isAggregate) {
 
   private static final Comparator<Map.Entry<Label, Long>> MOST_CLICKED_FIRST =
       Map.Entry.<Label, Long>comparingByValue()
