@@ -51,6 +51,9 @@ final class SheetMerge {
   /** What an export would show now. */
   private final LinkContent shown;
 
+  /** The codes that an undo has moved to the trash, and that an import brings back. */
+  private final List<String> undone;
+
   private final List<AccessWarning> warnings = new ArrayList<>();
 
   /** Blocks if the link has other codes. A new row has no base, and so no exported values. */
@@ -63,6 +66,11 @@ final class SheetMerge {
     this.base = stated.base().orElse(ExportedValues.NONE);
     LinkWithCodes whole = LinkWithCodes.of(link, key -> BlockingReads.find(store, key));
     this.shown = ExportedValues.shown(whole, domain.isPrivate()).content();
+    this.undone =
+        whole.otherCodes().stream()
+            .filter(code -> code.settings().isUndone())
+            .map(code -> code.key().code())
+            .toList();
   }
 
   /** Returns the link's content with the row's edits. {@link #warnings} has the other cells. */
@@ -221,6 +229,7 @@ final class SheetMerge {
     }
     warnings.addAll(AccessWarning.aliasesKept(code(), omitted));
     if (listed.stream()
+        .filter(code -> !undone.contains(code))
         .anyMatch(code -> !own.contains(code) && link.metadata().otherCodes().contains(code))) {
       var _ = ignore(CellWarning.OWN_CODE, LinkField.ALIASES);
     }

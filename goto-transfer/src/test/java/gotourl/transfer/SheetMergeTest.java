@@ -403,6 +403,16 @@ class SheetMergeTest {
   }
 
   @Test
+  void anAliasThatWasUndoneReturnsWithoutAWarning() throws Exception {
+    Sheet sheet = server.sheet().set("a", "aliases", "hb");
+    server.replace(sheet);
+    server.undo(server.lastJob());
+
+    assertThat(server.replace(sheet)).noneMatch(line -> line.contains("[a, aliases, , hb]"));
+    assertThat(server.link("hb").isActiveAlias()).isTrue();
+  }
+
+  @Test
   void aReplacedAliasIsAddedOnceAndTheOldOneIsKept() throws Exception {
     server.replace(server.sheet().set("a", "aliases", "12-24"));
     Sheet sheet = server.sheet().set("a", "aliases", "12-25");

@@ -168,7 +168,7 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
           "the file gives %s to another link; leave it with this one"
               .formatted(released.map(code -> QuotedText.code(code.code())).orElse("it"));
       case Unlisted _ ->
-          "the file lacks the link; give it an entry with that value or delete it in Goto";
+          "the file has no entry with the link's code; give it one with that value, or delete the link in Goto";
       case Update _ when field.equals(LinkField.PASSWORD.label()) ->
           "the file has another one; remove it from the file";
       default -> JsonTree.write(value) + " in the file; copy Goto's value into the file";

@@ -245,7 +245,7 @@ class ApplyConflictTest extends ApplyFixture {
     asAdmin("rm", "-release", "old");
 
     assertThat(refusal(links("old", "b")))
-        .contains("new: shortCode is \"new\" in Goto", "but the file lacks the link");
+        .contains("new: shortCode is \"new\" in Goto", "but the file has no entry");
   }
 
   @ParameterizedTest
@@ -255,7 +255,7 @@ class ApplyConflictTest extends ApplyFixture {
     converge(links("old", "b"));
     asAdmin("edit", "old", edit);
 
-    assertThat(refusal(links("new", "b"))).contains(field + " is ", "but the file lacks the link");
+    assertThat(refusal(links("new", "b"))).contains(field + " is ", "but the file has no entry");
     assertThat(converge(links("b"), "-overwrite")).anyMatch(line -> line.startsWith("trash"));
   }
 
