@@ -86,7 +86,7 @@ class ImportedTotalsTest {
     server.load(KEEP, "code,url\ndocs,http://a/\n");
     server.click(docs, 5);
 
-    server.load(UPDATE, server.sheet().drop("importedVisits", "exportedAs").text());
+    server.load(UPDATE, server.sheet().drop("importedVisits").set("docs", "exportedAs", "").text());
 
     assertThat(server.visits(docs)).isEqualTo(5);
   }

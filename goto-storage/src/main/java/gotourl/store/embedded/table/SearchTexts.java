@@ -39,6 +39,8 @@ public final class SearchTexts {
   /** The link number at which {@link #warmUp} continues. */
   private long warmEnd;
 
+  private long lastEnd;
+
   SearchTexts(NumberIndex numbers, BlockRevisions revisions) {
     this.numbers = numbers;
     this.revisions = revisions;
@@ -98,7 +100,9 @@ public final class SearchTexts {
   /** Builds some of the missing blocks of a large store. Only one thread may call this. */
   public void warmUp(Supplier<NumberedLinks> readers) {
     long end = IndexBlock.firstOf(numbers.end());
-    if (file == null || end - warmEnd < MAX_COLD_NUMBERS) {
+    boolean isGrowing = end > lastEnd; // An import or a burst of saves needs the CPU first.
+    lastEnd = end;
+    if (file == null || isGrowing || end - warmEnd < MAX_COLD_NUMBERS) {
       return;
     }
     NumberedLinks links = readers.get();

@@ -62,6 +62,8 @@ class SearchTextsTest {
     assertThat(file()).doesNotExist();
     save(store.claim(LinkStore.NUMBERS, 100_000, 1));
     save(store.add(key("far"), "https://example.org/"));
+    store.maintenance().maintainOnce();
+    assertThat(file()).as("while links are added").doesNotExist();
 
     store.maintenance().maintainOnce();
 
