@@ -29,13 +29,13 @@ record LinkBreakdown(LinkLabels labels, int top, boolean isShared, boolean isAgg
   /** Returns the top links, which are compared unless {@code changes} is null. */
   TopRows rank(Breakdown breakdown, @Nullable RowChanges changes) {
     Map<Long, Label> found = new HashMap<>();
-    Map<Label, Row> current = rows(breakdown, found);
+    Map<Label, Row> current = rows(breakdown, !isAggregate, found);
     TopRows ranked = new TopRows(List.copyOf(current.values()), breakdown, false);
     if (changes == null) {
       return ranked;
     }
     Breakdown before = changes.earlier(Dimension.LINK);
-    Map<Label, Row> earlier = rows(before, found);
+    Map<Label, Row> earlier = rows(before, !isAggregate && before.others() == 0, found);
     earlier.keySet().removeAll(current.keySet());
     Map<Label, Row> both = new HashMap<>(current);
     both.putAll(earlier);
@@ -54,12 +54,12 @@ record LinkBreakdown(LinkLabels labels, int top, boolean isShared, boolean isAgg
   }
 
   /** Returns the top rows in order, and adds the labels that it has read to {@code found}. */
-  private Map<Label, Row> rows(Breakdown breakdown, Map<Long, Label> found) {
+  private Map<Label, Row> rows(Breakdown breakdown, boolean readsAll, Map<Long, Label> found) {
     // An exact ranking needs all links, because the last ones can add up to a top row.
     found.putAll(
         labels.ofCurrentCodes(
             breakdown.values().stream().map(value -> Long.valueOf(value.value())).toList(),
-            isAggregate ? top : Integer.MAX_VALUE));
+            readsAll ? Integer.MAX_VALUE : top));
     Map<Label, Long> links = new HashMap<>();
     for (Value value : breakdown.values()) {
       Optional.ofNullable(found.get(Long.valueOf(value.value())))

@@ -10,6 +10,7 @@ import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,9 @@ final class RangeCounts {
   private final Set<Dimension> compared;
   private final QueryBudget budget;
   private final Map<Timespan, Statistics> counted = new HashMap<>();
+
+  /** The ranges of which only the totals are needed. */
+  private final Set<Timespan> withoutBreakdowns = new HashSet<>();
 
   /**
    * Starts without any counts.
@@ -41,6 +45,11 @@ final class RangeCounts {
     this.time = time;
     this.report = report;
     this.budget = budget;
+  }
+
+  /** Omits the breakdowns of some ranges, except for those that may be compared with the report. */
+  void skipBreakdowns(List<Timespan> ranges, List<Timespan> except) {
+    ranges.stream().filter(range -> !except.contains(range)).forEach(withoutBreakdowns::add);
   }
 
   /** Counts the ranges that are still unknown, in one call to the store. */
@@ -61,7 +70,10 @@ final class RangeCounts {
         range.equals(time)
             ? report
             : new StatisticsQuery(
-                report.filter(), range.asOnePeriod(), compared, StatisticsQuery.MAX_TOP);
+                report.filter(),
+                range.asOnePeriod(),
+                withoutBreakdowns.contains(range) ? Set.of() : compared,
+                StatisticsQuery.MAX_TOP);
     Periods periods = new Resolution(clicks, query.filter().links()).round(query.periods());
     return new StatisticsQuery(query.filter(), periods, query.by(), query.top());
   }

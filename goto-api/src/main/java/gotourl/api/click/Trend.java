@@ -52,6 +52,9 @@ record Trend(Totals current, Totals previous) {
             .limit(clicks.hasGroups() ? 1 : 2) // In a cluster, another cut would take another scan.
             .map(end -> earlier(time, end))
             .toList();
+    if (!cuts.isEmpty()) {
+      counts.skipBreakdowns(List.of(time.previous()), cuts);
+    }
     // An embedded scan counts both cuts at no extra cost. With summaries, the cut is chosen first,
     // because the finer one would cause the scan that the coarser one is meant to avoid.
     Stream<Timespan> parts =
@@ -77,11 +80,13 @@ record Trend(Totals current, Totals previous) {
     Instant hour = now.truncatedTo(ChronoUnit.HOURS);
     Timespan shorter = earlier(time, hour);
     Timespan longer = earlier(time, hour.plusSeconds(HOUR));
+    Timespan nearest = earlier(time, nearest(now, HOUR));
+    counts.skipBreakdowns(List.of(time.previous(), shorter, longer), List.of(nearest));
     counts.load(Stream.of(time, time.previous(), shorter, longer));
     Timespan cut =
         4 * counts.of(shorter).clicks() < 3 * counts.of(longer).clicks()
             ? time.previous().first(Duration.ZERO)
-            : earlier(time, nearest(now, HOUR));
+            : nearest;
     return new Trend(elapsed(time, now, counts), new Totals(cut, counts.of(cut)));
   }
 
