@@ -42,7 +42,6 @@ final class CreatedScan implements Search {
    */
   static final int MIN_STEPS = 4096;
 
-  private final LinkSource source;
   private final LinkIndex index;
   private final Cursor from;
   private final List<CreatedRange> ranges;
@@ -60,7 +59,6 @@ final class CreatedScan implements Search {
   private int steps;
 
   CreatedScan(LinkSource source, LinkIndex index, ListRequest listing, LongSupplier nanos) {
-    this.source = source;
     this.index = index;
     this.from = listing.from();
     this.ranges =
