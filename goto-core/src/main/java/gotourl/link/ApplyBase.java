@@ -76,7 +76,12 @@ public final class ApplyBase {
 
   /** Returns whether a file lists the link that has these tags. */
   public boolean isListed(Tags tags) {
-    return isOfAny(tags) && bytes[LISTED_OFFSET] == 1;
+    return isOfAny(tags) && isListed();
+  }
+
+  /** Returns whether the file lists the link, even if its tag has been renamed or deleted since. */
+  public boolean isListed() {
+    return bytes.length >= HEAD_BYTES && bytes[LISTED_OFFSET] == 1;
   }
 
   public ByteBuffer values() {

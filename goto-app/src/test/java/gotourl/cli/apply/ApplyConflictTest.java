@@ -181,6 +181,30 @@ class ApplyConflictTest extends ApplyFixture {
     assertThat(converge(renamed, "-overwrite")).startsWith("create b");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "edit a -tags=own; edit a -code=b; rm -release a",
+        "edit a -code=b -tags=own; rm -release a",
+        "edit a -code=b; rm -release a; edit b -tags=own",
+        "edit a -code=b; rm -release a; rm -purge b",
+        "edit a -tags=own; rm -purge a",
+        "tags rename git own; edit a -code=b; rm -release a",
+        "tags rm git; rm -release a",
+      })
+  void aFreedCodeStaysFreeAlsoIfItsLinkWasRenamedOrHasLostTheTag(String commands) throws Exception {
+    converge(links("a"));
+    asAdmin("secrets", "revoke", "ci"); // Its tag could not be renamed.
+    for (String command : commands.split("; ")) {
+      asAdmin(command.split(" "));
+    }
+    key = server.run("secrets", "new", "later", "-scopes=read,create,write").out().getFirst();
+
+    assertThat(apply(links("a")).out()).contains("keep a");
+    assertThat(server.visitStatus("a")).isEqualTo(404);
+    assertThat(converge(links("a"), "-overwrite")).startsWith("create a");
+  }
+
   @Test
   void theCodeOfAPermanentlyDeletedLinkCanGetAnotherDestination() throws IOException {
     converge(links("a"));

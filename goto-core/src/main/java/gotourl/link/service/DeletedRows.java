@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -66,18 +65,27 @@ public record DeletedRows(LinkStore store) {
 
   /** Returns whether a user has deleted a link that {@code goto apply} listed with this target. */
   boolean hasEntry(LinkKey key, LinkContent content) {
-    return entryHashes(Checksums.of(LinkField.LONG_URL, content), Stream.of(key), content)
+    int target = Checksums.of(LinkField.LONG_URL, content);
+    return entryHashes(target, ApplyValues.checksum(key), Stream.of(key), content)
         .anyMatch(hash -> !await(store.deletedRows().find(hash)).isEmpty());
   }
 
-  /** A file knows a link by any of its codes, or by its external ID in any domain. */
-  private Stream<Long> entryHashes(int target, Stream<LinkKey> keys, LinkContent content) {
+  /**
+   * A file knows a link by any of its codes, or by its external ID in any domain.
+   *
+   * @param listedKey the checksum of the code in the file, which the link may no longer have
+   */
+  private Stream<Long> entryHashes(
+      int target, int listedKey, Stream<LinkKey> keys, LinkContent content) {
     String kind = "entry " + target;
-    return Stream.concat(
-        keys.map(key -> hash(kind, key)),
-        Stream.of(content.metadata().externalId())
-            .filter(id -> !id.isEmpty())
-            .map(id -> Sha256.prefixOf("id of " + kind + " " + id)));
+    String id = content.metadata().externalId();
+    return Stream.of(
+            keys.map(key -> hash(kind, key)),
+            Stream.of(Sha256.prefixOf("code of " + kind + " " + listedKey)),
+            id.isEmpty()
+                ? Stream.<Long>empty()
+                : Stream.of(Sha256.prefixOf("id of " + kind + " " + id)))
+        .flatMap(hashes -> hashes);
   }
 
   /**
@@ -97,13 +105,13 @@ public record DeletedRows(LinkStore store) {
   }
 
   private static boolean isListed(Link record) {
-    return record.metadata().applyBase().isListed(record.metadata().tags());
+    return record.metadata().applyBase().isListed();
   }
 
   private Stream<DeletedRow> entryRows(Link link) {
-    Map<LinkField, Integer> base = ApplyValues.of(link.metadata().applyBase()).checksums();
-    int target = base.getOrDefault(LinkField.LONG_URL, Checksums.DEFAULT);
-    return entryHashes(target, link.allKeys(), link.content())
+    ApplyValues base = ApplyValues.of(link.metadata().applyBase());
+    int target = base.checksums().getOrDefault(LinkField.LONG_URL, Checksums.DEFAULT);
+    return entryHashes(target, base.key(), link.allKeys(), link.content())
         .map(hash -> new DeletedRow(hash, DeletedRow.NO_TIME));
   }
 
@@ -150,6 +158,16 @@ public record DeletedRows(LinkStore store) {
       return Optional.empty();
     }
     return add(rows(ImportedRow.of(link), aliases.stream().map(link.key()::withCode).toList()));
+  }
+
+  /**
+   * Prepares an edit. A listed link that loses its base is recorded now, because its later deletion
+   * could not tell that a file lists it.
+   */
+  Optional<Unsaved> beforeSaving(Link link, LinkContent next) {
+    return next.metadata().applyBase().isNone()
+        ? add(withEntry(link, List.of()))
+        : Optional.empty();
   }
 
   /** Records the purge of a link or one of its other codes, even if the link has expired. */

@@ -132,9 +132,18 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
 
   private Replaced write(Link link, LinkContent wanted) {
     LinkContent content = withValidBase(link, wanted);
-    return isTooLarge(content)
-        ? TOO_LARGE
+    Optional<Unsaved> failure = prepare(link, content);
+    return failure.isPresent()
+        ? failure.get()
         : following(link, await(writes.replace(link.key(), link.version(), content)));
+  }
+
+  private Optional<Unsaved> prepare(Link link, LinkContent next) {
+    try {
+      return isTooLarge(next) ? Optional.of(TOO_LARGE) : deletedRows().beforeSaving(link, next);
+    } catch (UnreachableException e) {
+      return Optional.of(Unsaved.unreachable(e));
+    }
   }
 
   /**
@@ -185,8 +194,9 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
 
   private Moved tryMove(Link link, LinkKey to, LinkContent wanted, boolean keepsAlias) {
     LinkContent content = withValidBase(link, wanted);
-    if (isTooLarge(content)) {
-      return TOO_LARGE;
+    Optional<Unsaved> failure = prepare(link, content);
+    if (failure.isPresent()) {
+      return failure.get();
     }
     try {
       Optional<Link> spelling = await(SeparatorRules.holder(store, to, link.key()));
