@@ -10,10 +10,10 @@ import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The statistics of a report and of the ranges that it is compared with, each counted once. */
@@ -25,9 +25,6 @@ final class RangeCounts {
   private final Set<Dimension> compared;
   private final QueryBudget budget;
   private final Map<Timespan, Statistics> counted = new HashMap<>();
-
-  /** The ranges of which only the totals are needed. */
-  private final Set<Timespan> withoutBreakdowns = new HashSet<>();
 
   /**
    * Starts without any counts.
@@ -47,33 +44,32 @@ final class RangeCounts {
     this.budget = budget;
   }
 
-  /** Omits the breakdowns of some ranges, except for those that may be compared with the report. */
-  void skipBreakdowns(List<Timespan> ranges, List<Timespan> except) {
-    ranges.stream().filter(range -> !except.contains(range)).forEach(withoutBreakdowns::add);
-  }
-
-  /** Counts the ranges that are still unknown, in one call to the store. */
-  void load(Stream<Timespan> ranges) {
+  /**
+   * Counts the ranges that are still unknown, in one call to the store.
+   *
+   * @param mayBeCompared whether a range needs breakdowns, and not only totals
+   */
+  void load(Stream<Timespan> ranges, Predicate<Timespan> mayBeCompared) {
     List<Timespan> missing =
         ranges.distinct().filter(each -> !each.isEmpty() && !counted.containsKey(each)).toList();
     if (!missing.isEmpty()) {
-      List<Statistics> results =
-          clicks.statistics(missing.stream().map(this::query).toList(), budget);
+      List<StatisticsQuery> queries =
+          missing.stream()
+              .map(range -> query(range, mayBeCompared.test(range) ? compared : Set.of()))
+              .toList();
+      List<Statistics> results = clicks.statistics(queries, budget);
       for (int i = 0; i < missing.size(); i++) {
         counted.put(missing.get(i), results.get(i));
       }
     }
   }
 
-  private StatisticsQuery query(Timespan range) {
+  private StatisticsQuery query(Timespan range, Set<Dimension> by) {
     StatisticsQuery query =
         range.equals(time)
             ? report
             : new StatisticsQuery(
-                report.filter(),
-                range.asOnePeriod(),
-                withoutBreakdowns.contains(range) ? Set.of() : compared,
-                StatisticsQuery.MAX_TOP);
+                report.filter(), range.asOnePeriod(), by, StatisticsQuery.MAX_TOP);
     Periods periods = new Resolution(clicks, query.filter().links()).round(query.periods());
     return new StatisticsQuery(query.filter(), periods, query.by(), query.top());
   }
@@ -84,7 +80,7 @@ final class RangeCounts {
 
   /** Returns the statistics of a range, and counts it first if it was not loaded. */
   Statistics of(Timespan range) {
-    load(Stream.of(range));
+    load(Stream.of(range), _ -> true);
     return range.isEmpty() ? Trend.NONE : requireNonNull(counted.get(range));
   }
 }

@@ -52,14 +52,13 @@ record Trend(Totals current, Totals previous) {
             .limit(clicks.hasGroups() ? 1 : 2) // In a cluster, another cut would take another scan.
             .map(end -> earlier(time, end))
             .toList();
-    if (!cuts.isEmpty()) {
-      counts.skipBreakdowns(List.of(time.previous()), cuts);
-    }
     // An embedded scan counts both cuts at no extra cost. With summaries, the cut is chosen first,
     // because the finer one would cause the scan that the coarser one is meant to avoid.
     Stream<Timespan> parts =
         cuts.size() > 1 && filter.canUseSummaries() ? Stream.empty() : cuts.stream();
-    counts.load(Stream.concat(Stream.of(time, time.previous()), parts));
+    counts.load(
+        Stream.concat(Stream.of(time, time.previous()), parts),
+        range -> cuts.isEmpty() || cuts.contains(range));
     if (cuts.isEmpty()) {
       return Optional.empty();
     }
@@ -81,8 +80,7 @@ record Trend(Totals current, Totals previous) {
     Timespan shorter = earlier(time, hour);
     Timespan longer = earlier(time, hour.plusSeconds(HOUR));
     Timespan nearest = earlier(time, nearest(now, HOUR));
-    counts.skipBreakdowns(List.of(time.previous(), shorter, longer), List.of(nearest));
-    counts.load(Stream.of(time, time.previous(), shorter, longer));
+    counts.load(Stream.of(time, time.previous(), shorter, longer), nearest::equals);
     Timespan cut =
         4 * counts.of(shorter).clicks() < 3 * counts.of(longer).clicks()
             ? time.previous().first(Duration.ZERO)

@@ -39,6 +39,7 @@ public final class SearchTexts {
   /** The link number at which {@link #warmUp} continues. */
   private long warmEnd;
 
+  /** The end of the link numbers that the previous {@link #warmUp} saw. */
   private long lastEnd;
 
   SearchTexts(NumberIndex numbers, BlockRevisions revisions) {
