@@ -7,8 +7,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -96,10 +98,10 @@ public final class BatchRunner implements AutoCloseable {
   /** The rows of {@link #pending} that have not started yet. */
   private final List<Pending<?>> group = new ArrayList<>();
 
-  /** The known keys of {@link #pending}. */
-  private final Set<Object> keys = new HashSet<>();
+  /** The row of {@link #pending} that has each known key. */
+  private final Map<Object, Pending<?>> owners = new HashMap<>();
 
-  /** The known and found keys of the rows that have been allowed to start. */
+  /** The found keys of the rows that have been allowed to start. */
   private final Set<Object> locked = new HashSet<>();
 
   private long bytes;
@@ -184,7 +186,7 @@ public final class BatchRunner implements AutoCloseable {
     }
     Pending<?> added = new Pending<>(row, rowKeys, rowBytes);
     pending.add(added);
-    keys.addAll(rowKeys.known);
+    rowKeys.known.forEach(key -> owners.put(key, added));
     bytes += rowBytes;
     return added;
   }
@@ -226,7 +228,7 @@ public final class BatchRunner implements AutoCloseable {
 
   /** Finishes rows until none with this known key is left. */
   public void finishRowsWith(Object key) {
-    while (keys.contains(key)) {
+    while (owners.containsKey(key)) {
       finishFirst();
     }
   }
@@ -263,7 +265,7 @@ public final class BatchRunner implements AutoCloseable {
     pending.forEach(Pending::awaitEnd);
     pending.clear();
     group.clear();
-    keys.clear();
+    owners.clear();
     locked.clear();
     bytes = 0;
   }
@@ -278,7 +280,6 @@ public final class BatchRunner implements AutoCloseable {
     try {
       first.awaitWithRetries();
       pending.remove();
-      first.keys.known.forEach(keys::remove);
       first.unlock();
       bytes -= first.bytes;
       first.finish();
@@ -304,16 +305,25 @@ public final class BatchRunner implements AutoCloseable {
     /** Takes the row's keys, unless an earlier row has one of them. */
     boolean tryLock() {
       List<?> found = await(keys.found);
-      if (!isLocked && disjoint(locked, keys.known) && disjoint(locked, found)) {
-        locked.addAll(keys.known);
+      if (!isLocked && disjoint(locked, keys.known) && areFree(found)) {
         locked.addAll(found);
         isLocked = true;
       }
       return isLocked;
     }
 
+    private boolean areFree(List<?> found) {
+      for (Object key : found) {
+        Pending<?> owner = owners.get(key);
+        if (locked.contains(key) || (owner != null && owner.isLocked)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
     void unlock() {
-      keys.known.forEach(locked::remove);
+      keys.known.forEach(owners::remove);
       await(keys.found).forEach(locked::remove);
     }
 
