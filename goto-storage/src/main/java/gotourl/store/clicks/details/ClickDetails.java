@@ -57,7 +57,7 @@ public final class ClickDetails {
 
   /**
    * Converts a recorded click to its stored form. If the visitor has opted out of tracking, the
-   * click keeps only its link, time, target, rule and bot flag.
+   * click keeps only its link, time, target, rule, bot flag and the campaign in its target.
    */
   public Click of(RecordedClick recorded) {
     ClientCache.Client client = clients.of(recorded);
