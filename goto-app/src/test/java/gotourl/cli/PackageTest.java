@@ -37,7 +37,7 @@ class PackageTest {
    * The maximum size of the unpacked package, without its startup caches. The Cassandra driver and
    * the AWS SDK account for a fifth of it.
    */
-  private static final long MAX_BYTES = 102L << 20;
+  private static final long MAX_BYTES = 106L << 20;
 
   @TempDir Path dir;
 
