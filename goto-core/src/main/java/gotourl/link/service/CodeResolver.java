@@ -9,6 +9,7 @@ import gotourl.link.LinkStore.Peek;
 import gotourl.link.StillIndexingException;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.GeneratedCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.url.BaseUrl;
@@ -324,6 +325,14 @@ public final class CodeResolver {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether a code is also found in another case, unless that is ambiguous. Punctuation at
+   * its ends prevents that, because step 3 tries the code without it.
+   */
+  public static boolean correctsCaseOf(String code, GeneratedCodes generated) {
+    return CodeSpellings.of(code).isEmpty() && !generated.isGenerated(code);
   }
 
   /** Returns whether a path has a prefix, but is short enough to resolve on the fast path. */

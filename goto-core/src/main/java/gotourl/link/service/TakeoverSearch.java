@@ -6,10 +6,7 @@ import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.CodeGenerator;
-import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.GeneratedCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
@@ -82,18 +79,13 @@ record TakeoverSearch(LinkStore store, BaseUrl base, LinkFilter visible) {
     if (!DomainRules.borrows(write.domains(), key.domain(), base)) {
       return Stream.empty();
     }
-    Generator state = store.generator();
-    GeneratedCodes generated =
-        new GeneratedCodes(
-            new CodeGenerator(state.secret(), store.domain().foldsCase()),
-            state.next()::get,
-            store::nextNumber);
     String bare =
         write.domains().ignoresSeparators(key.domain())
             ? SeparatorRules.canonical(key).code()
             : key.code();
     List<String> longer = write.after().settings().takesPaths() ? longerCodes(key) : List.of();
-    return Stream.of(List.of(bare), generated.inAnyCase(bare), longer).flatMap(List::stream);
+    return Stream.of(List.of(bare), store.generatedCodes().inAnyCase(bare), longer)
+        .flatMap(List::stream);
   }
 
   /** Returns whether any domain serves the links of the default domain. Does not block. */

@@ -20,12 +20,14 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
+import gotourl.link.code.GeneratedCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkValues;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.service.CodeHolder;
+import gotourl.link.service.CodeResolver;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.LinkService.NumberLookup;
 import gotourl.link.url.UrlPolicy;
@@ -170,7 +172,7 @@ public final class ExportTask {
       case CLICKS -> asClicks(ClickWriter.lines(out), omissions);
       case CLICKS_CSV -> asClicks(ClickWriter.csv(out, ZoneOffset.UTC), omissions);
       case PARQUET -> as(new ParquetLinks(out, this::countedAs), this::shown);
-      case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
+      case NGINX_MAP -> asStatic(nginx(out, omissions));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
       case HTML_DIR -> {
         try (ZipPages pages = new ZipPages(out, Instant.now())) {
@@ -187,6 +189,15 @@ public final class ExportTask {
   public void selectionAsCsv(OutputStream out, SortedSet<Long> numbers) throws IOException {
     // A selection has no report, but its columns show which links have passwords or rules.
     links.set(csv(out, _ -> {}).write(exportedLinks(each -> walk(numbers, each))));
+  }
+
+  private NginxMap nginx(OutputStream out, Consumer<String> omissions) {
+    GeneratedCodes generated = store.generatedCodes();
+    return new NginxMap(
+        out,
+        staticLinks(omissions),
+        urls.base().host(),
+        code -> CodeResolver.correctsCaseOf(code, generated));
   }
 
   private FormatWriter csv(OutputStream out, Consumer<String> omissions) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Writes links as nginx maps, with a server block that uses them: one file to include in {@code
@@ -37,9 +38,8 @@ import java.util.Optional;
  *                 or else the value from {@link NginxPaths}
  * </pre>
  *
- * The plus means that the request's query is appended. {@code *} replaces the key if no other code
- * differs from it only in case, so that it matches in any case. Keys and targets never contain
- * spaces.
+ * The plus means that the request's query is appended. {@code *} replaces the key if Goto finds the
+ * code in any case. Keys and targets never contain spaces.
  *
  * <p>Unlike Goto, the server block redirects all HTTP methods.
  */
@@ -69,6 +69,7 @@ final class NginxMap implements FormatWriter {
   private final Writer out;
   private final StaticLinkFilter links;
   private final String host;
+  private final Predicate<String> correctsCase;
   private final int maxRows;
 
   /** The number of links per redirect type, such as "302", or "302+" if the query is forwarded. */
@@ -88,11 +89,22 @@ final class NginxMap implements FormatWriter {
 
   private int continuationChars;
 
-  NginxMap(OutputStream out, StaticLinkFilter links, String host) {
-    this(out, links, host, MAX_ROWS);
+  /**
+   * Creates a writer.
+   *
+   * @param correctsCase whether Goto finds a code in another case, if no other code is as similar
+   */
+  NginxMap(OutputStream out, StaticLinkFilter links, String host, Predicate<String> correctsCase) {
+    this(out, links, host, correctsCase, MAX_ROWS);
   }
 
-  NginxMap(OutputStream out, StaticLinkFilter links, String host, int maxRows) {
+  NginxMap(
+      OutputStream out,
+      StaticLinkFilter links,
+      String host,
+      Predicate<String> correctsCase,
+      int maxRows) {
+    this.correctsCase = correctsCase;
     this.maxRows = maxRows;
     this.out = new BufferedWriter(new OutputStreamWriter(out, UTF_8), 1 << 16);
     this.links = links;
@@ -118,7 +130,8 @@ final class NginxMap implements FormatWriter {
       }
       server.keys(exportedLinks.domains());
       if (!pathRules.isEmpty()) {
-        new NginxPaths(out, links.paths(), collisions).write(pathRules);
+        new NginxPaths(out, links.paths(), key -> matchesInAnyCase(key, collisions))
+            .write(pathRules);
       }
     } finally {
       dropContinuations();
@@ -164,10 +177,18 @@ final class NginxMap implements FormatWriter {
           end();
           begin();
         }
-        write(link, domain, own, domain.domain().foldsCase() || !collisions.has(link.key()));
+        write(
+            link,
+            domain,
+            own,
+            domain.domain().foldsCase() || matchesInAnyCase(link.key(), collisions));
       }
     });
     end();
+  }
+
+  private boolean matchesInAnyCase(LinkKey key, CaseCollisions collisions) {
+    return !collisions.has(key) && correctsCase.test(key.code());
   }
 
   private void begin() throws IOException {

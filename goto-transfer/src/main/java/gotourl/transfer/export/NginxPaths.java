@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -43,10 +44,10 @@ final class NginxPaths {
 
   private final Writer out;
   private final PathRules paths;
-  private final CaseCollisions collisions;
+  private final Predicate<LinkKey> matchesInAnyCase;
 
-  NginxPaths(Writer out, PathRules paths, CaseCollisions collisions) {
-    this.collisions = collisions;
+  NginxPaths(Writer out, PathRules paths, Predicate<LinkKey> matchesInAnyCase) {
+    this.matchesInAnyCase = matchesInAnyCase;
     this.out = out;
     this.paths = paths;
   }
@@ -117,6 +118,6 @@ final class NginxPaths {
     DomainKey domain = rule.domain().domain();
     boolean isCorrected = !rule.code().contains("/") || (rule instanceof Gap gap && gap.isCode());
     return domain.foldsCase()
-        || (isCorrected && !collisions.has(LinkKey.ofStored(domain, rule.code())));
+        || (isCorrected && matchesInAnyCase.test(LinkKey.ofStored(domain, rule.code())));
   }
 }

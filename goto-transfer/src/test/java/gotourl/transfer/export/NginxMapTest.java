@@ -47,7 +47,7 @@ class NginxMapTest {
     UrlPolicy policy =
         new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("goto.example"), Set.of()));
     StaticLinkFilter staticLinks = new StaticLinkFilter(policy, Instant.EPOCH, 302, reported::add);
-    new NginxMap(out, staticLinks, "goto.example", maxRows).write(listed);
+    new NginxMap(out, staticLinks, "goto.example", _ -> true, maxRows).write(listed);
     return out.toString(UTF_8);
   }
 

@@ -205,7 +205,7 @@ class PathRulesTest {
   }
 
   private List<String> nginxRules() throws IOException {
-    new NginxMap(out, filter, "goto.example").write(links);
+    new NginxMap(out, filter, "goto.example", _ -> true).write(links);
     return out.toString(UTF_8)
         .lines()
         .dropWhile(line -> !line.equals("map $goto_path $goto_forward {"))

@@ -277,6 +277,22 @@ class NginxParityTest {
   }
 
   @Test
+  void aGeneratedCodeOrOneWithPunctuationAtAnEndNeedsItsExactCase() throws Exception {
+    String generated = server.generatedLink("https://example.com/generated");
+    server.link("Sale!", "https://example.com/loud");
+    server.link("sale", "https://example.com/quiet");
+    try (NginxProcess nginx = nginx();
+        RawClient theirs = new RawClient(nginx.address());
+        RawClient ours = server.connect()) {
+      for (String code : List.of(generated, "Sale!")) {
+        compareWith(exchange(ours, "goto.example", "/" + code), "goto.example", "/" + code, theirs);
+        compareUnknown("goto.example", "/" + code.toLowerCase(Locale.ROOT), theirs, ours);
+        compareUnknown("goto.example", "/" + code.toUpperCase(Locale.ROOT), theirs, ours);
+      }
+    }
+  }
+
+  @Test
   void allCaseVariantsOfACodeAreDistinguished() throws Exception {
     for (int bits = 0; bits < 64; bits++) {
       server.link(caseVariant("abcdef", bits), "https://example.com/" + bits);
