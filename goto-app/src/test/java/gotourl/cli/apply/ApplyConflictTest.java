@@ -195,7 +195,7 @@ class ApplyConflictTest extends ApplyFixture {
   void aFreedCodeStaysFreeAlsoIfItsLinkWasRenamedOrHasLostTheTag(String commands) throws Exception {
     converge(links("a"));
     asAdmin("secrets", "revoke", "ci"); // Its tag could not be renamed.
-    for (String command : commands.split("; ")) {
+    for (String command : commands.split("; ", -1)) {
       asAdmin(command.split(" "));
     }
     key = server.run("secrets", "new", "later", "-scopes=read,create,write").out().getFirst();
