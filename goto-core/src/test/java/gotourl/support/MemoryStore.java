@@ -175,11 +175,7 @@ public class MemoryStore implements TestStore {
         domains().current().ignoresSeparators(key.domain())
             ? SeparatorRules::canonical
             : LinkKey::similar;
-    GeneratedCodes generated =
-        new GeneratedCodes(
-            new CodeGenerator(secret, domain.foldsCase()),
-            sequence -> claimed[sequence],
-            () -> nextNumber);
+    GeneratedCodes generated = generatedCodes();
     return spellings.getOrDefault(SeparatorRules.canonical(key), List.of()).stream()
         .map(each -> Objects.requireNonNull(byKey.get(each)))
         .filter(link -> fold.apply(link.key()).equals(fold.apply(key)))
