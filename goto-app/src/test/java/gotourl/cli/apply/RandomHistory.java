@@ -388,7 +388,7 @@ final class RandomHistory {
         }
       }
       case 12 -> {
-        if (send("DELETE", path(link.code(), "") + "&release=true", Map.of())) {
+        if (deletePermanently(link.code(), code)) {
           rememberDeletion(link);
         }
       }
@@ -403,6 +403,21 @@ final class RandomHistory {
       }
     }
     reload();
+  }
+
+  /** The link may first lose the file's tag, or get another code and give up this one. */
+  private boolean deletePermanently(String code, String other) {
+    if (random.nextBoolean()) {
+      var _ = send("PATCH", path(code, ""), Map.of("tags", List.of("own")));
+    }
+    boolean isRenamed =
+        random.nextBoolean()
+            && send("PATCH", path(code, ""), Map.of("shortCode", RandomFile.bare(other)));
+    return release(code) && (!isRenamed || release(other));
+  }
+
+  private boolean release(String code) {
+    return send("DELETE", path(code, "") + "&release=true", Map.of());
   }
 
   /** After a disturbed run, the test cannot know what the link's base has. */
