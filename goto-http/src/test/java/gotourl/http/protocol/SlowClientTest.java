@@ -52,7 +52,7 @@ class SlowClientTest {
 
   @Test
   void aSilentConnectionIsClosed() throws IOException {
-    try (TestServer server = server(SHORT, LONG, LONG, LONG);
+    try (TestServer server = server(HEADER, LONG, LONG, LONG);
         RawClient client = server.connect()) {
       assertThat(client.readToEnd()).isEmpty();
     }
