@@ -367,13 +367,18 @@ final class ClusterLoad {
     }
   }
 
-  /** Returns the click count that a server reports for each link. */
+  /**
+   * Returns the click count that a server reports for each link. A page takes thousands of
+   * statements, and one of them can time out while a node catches up. That fails an assertion,
+   * which {@link Eventually} repeats.
+   */
   Map<String, Long> counted() throws IOException {
     Map<String, Long> counted = new HashMap<>();
     try (FailoverClient client = client(0)) {
       String cursor = "";
       do {
         Answer answer = client.send("GET", API + "?limit=1000" + cursor, "");
+        assertThat(answer.status()).as(answer.body()).isNotEqualTo(503);
         Map<String, @Nullable Object> page = JsonTree.object(answer.body());
         for (Object each : (List<?>) Objects.requireNonNull(page.get("links"), answer.body())) {
           Map<?, ?> link = (Map<?, ?>) each;
